@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.RejectedExecutionException;
 
 /** Writes the responses of one connection. Confined to its event loop. */
-record ResponseWriter(Connection connection) {
+final class ResponseWriter {
     /** Bodies up to this size are copied into the same buffer as the head, which is cheaper than a gathering write. */
     private static final int COPIED_BODY_BYTES = 8 << 10;
     /** Status 101, Switching Protocols. */
@@ -24,6 +24,12 @@ record ResponseWriter(Connection connection) {
 
     private static final long CHUNKS = -2;
     private static final byte[] LAST_CHUNK = "0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+
+    private final Connection connection;
+
+    ResponseWriter(Connection connection) {
+        this.connection = connection;
+    }
 
     /** Writes a response, or starts streaming it. */
     void write(HttpExchange exchange, Response response) {

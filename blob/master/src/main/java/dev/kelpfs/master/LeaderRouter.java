@@ -20,17 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Routes each request to the leader's handlers while this master is the leader, and to the follower's handlers
  * otherwise. Requests that would be unsafe on a deposed leader also require the leader lease.
- *
- * @param membership serves {@link #LIST_MEMBERS} on every master, and {@link #CHANGE_MEMBERS} on the leader
- * @param threads must tolerate many blocked tasks; owned by the caller
  */
-record LeaderRouter(
-        StateLog log,
-        LeaderLifecycle lifecycle,
-        ServerServiceDefinition followerGrpc,
-        Routes followerHttp,
-        ServerServiceDefinition membership,
-        Executor threads) {
+final class LeaderRouter {
     /**
      * Calls that require the lease, because they allocate ids or locks, or depend on state that a newer leader may have
      * changed.
@@ -52,6 +43,34 @@ record LeaderRouter(
     private static final String LIST_MEMBERS = "RaftListClusterServers";
     private static final Set<String> CHANGE_MEMBERS =
             Set.of("RaftAddServer", "RaftRemoveServer", "RaftLeadershipTransfer");
+
+    private final StateLog log;
+    private final LeaderLifecycle lifecycle;
+    private final ServerServiceDefinition followerGrpc;
+    private final ServerServiceDefinition membership;
+    private final Routes followerHttp;
+    private final Executor threads;
+
+    /**
+     * Creates the router.
+     *
+     * @param membership serves {@link #LIST_MEMBERS} on every master, and {@link #CHANGE_MEMBERS} on the leader
+     * @param threads must tolerate many blocked tasks; owned by the caller
+     */
+    LeaderRouter(
+            StateLog log,
+            LeaderLifecycle lifecycle,
+            ServerServiceDefinition followerGrpc,
+            Routes followerHttp,
+            ServerServiceDefinition membership,
+            Executor threads) {
+        this.threads = threads;
+        this.membership = membership;
+        this.log = log;
+        this.lifecycle = lifecycle;
+        this.followerGrpc = followerGrpc;
+        this.followerHttp = followerHttp;
+    }
 
     Routes http() {
         return Routes.builder().fallback(this::handle).build();

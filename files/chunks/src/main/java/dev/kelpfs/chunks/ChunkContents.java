@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** Reads, decrypts and decompresses individual chunks. Thread-safe. */
-record ChunkContents(ChunkStore store) {
+final class ChunkContents {
     /**
      * Allowance for a stored chunk being larger than its declared size. Chunks are compressed only if that makes them
      * smaller, so this is enough for the gzip header and trailer.
@@ -18,6 +18,12 @@ record ChunkContents(ChunkStore store) {
     private static final int SLACK_BYTES = 1 << 10;
 
     private static final int MAX_ENCRYPTED_BYTES = 256 << 20;
+
+    private final ChunkStore store;
+
+    ChunkContents(ChunkStore store) {
+        this.store = store;
+    }
 
     /**
      * Returns the memory needed to open a chunk. This is 0 except for encrypted chunks, which must be read in full.

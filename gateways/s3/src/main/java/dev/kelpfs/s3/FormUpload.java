@@ -43,14 +43,7 @@ import java.util.stream.Collectors;
  *
  * <p>Source: docs/protocol/s3.md, POST uploads.
  */
-record FormUpload(
-        ObjectWriter writer,
-        UploadAttributes attributes,
-        FormSignatures signatures,
-        Authorizer access,
-        InstantSource clock,
-        ObjectTree objects,
-        Encryption encryption) {
+final class FormUpload {
     private static final Set<String> HEADERS = Set.of(
             "cache-control",
             "content-disposition",
@@ -74,6 +67,31 @@ record FormUpload(
             "x-amz-request-payer",
             "x-amz-security-token",
             "x-amz-signature");
+
+    private final ObjectWriter writer;
+    private final UploadAttributes attributes;
+    private final FormSignatures signatures;
+    private final Authorizer access;
+    private final InstantSource clock;
+    private final ObjectTree objects;
+    private final Encryption encryption;
+
+    FormUpload(
+            ObjectWriter writer,
+            UploadAttributes attributes,
+            FormSignatures signatures,
+            Authorizer access,
+            InstantSource clock,
+            ObjectTree objects,
+            Encryption encryption) {
+        this.objects = objects;
+        this.encryption = encryption;
+        this.writer = writer;
+        this.attributes = attributes;
+        this.signatures = signatures;
+        this.access = access;
+        this.clock = clock;
+    }
 
     Response handle(S3Call call) throws IOException {
         FormFields form = FormFields.read(call.request());

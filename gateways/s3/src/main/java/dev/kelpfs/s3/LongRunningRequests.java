@@ -28,14 +28,25 @@ import org.slf4j.LoggerFactory;
  * failure. Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Long-running operations.
- *
- * @param keepAliveInterval the time between keep-alive bytes; the first is sent after twice this interval
  */
-record LongRunningRequests(Duration keepAliveInterval, S3Errors errors) {
+final class LongRunningRequests {
     private static final Logger LOG = LoggerFactory.getLogger(LongRunningRequests.class);
     private static final byte[] START = XmlWriter.DECLARATION.getBytes(StandardCharsets.US_ASCII);
     private static final byte[] BLANK = {' '};
     private static final int FIRST_SERVER_ERROR = 500;
+
+    private final Duration keepAliveInterval;
+    private final S3Errors errors;
+
+    /**
+     * Creates the handler.
+     *
+     * @param keepAliveInterval the time between keep-alive bytes; the first is sent after twice this interval
+     */
+    LongRunningRequests(Duration keepAliveInterval, S3Errors errors) {
+        this.keepAliveInterval = keepAliveInterval;
+        this.errors = errors;
+    }
 
     /** Returns whether a request may be long-running. Never true for reads, which can be handled on an event loop. */
     static boolean mayRunLong(Request request) {

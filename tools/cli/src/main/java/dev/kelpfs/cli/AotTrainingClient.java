@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Stores, reads and deletes small files the way curl does, for {@link AotCacheTraining}. */
-record AotTrainingClient(int masterPort) {
+final class AotTrainingClient {
     /**
      * Number of request rounds: enough to exercise every code path several times, but not so many that the JVM treats
      * the code as hot and compiles it on every start.
@@ -21,6 +21,12 @@ record AotTrainingClient(int masterPort) {
     private static final Pattern FILE_ID = Pattern.compile("\"fid\":\"([^\"]+)\"");
     private static final Pattern LEADER = Pattern.compile("\"Leader\":\"[^\"]*?:([0-9]+)");
     private static final Pattern URL = Pattern.compile("\"url\":\"[^\"]*:([0-9]+)\"");
+
+    private final int masterPort;
+
+    AotTrainingClient(int masterPort) {
+        this.masterPort = masterPort;
+    }
 
     void run() throws IOException, InterruptedException {
         IOException last = new IOException("no attempt was made");

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Handles the redirect to an identity provider and its callback. */
-record ProviderPages(ProviderLogins logins, RandomGenerator random, ConsoleLocation location) {
+final class ProviderPages {
     /** Path that redirects to the provider. */
     static final String AUTHORIZE_PATH = "login-sso";
     /** Callback path that the provider redirects the browser to. */
@@ -30,6 +30,10 @@ record ProviderPages(ProviderLogins logins, RandomGenerator random, ConsoleLocat
     private static final int SECRET_BYTES = 32;
     private static final int MINUTES = 10;
     private static final String HOST = "[A-Za-z0-9.-]+(:[0-9]+)?|\\[[0-9a-fA-F:]+](:[0-9]+)?";
+
+    private final ProviderLogins logins;
+    private final RandomGenerator random;
+    private final ConsoleLocation location;
 
     /**
      * The console's location.
@@ -46,6 +50,12 @@ record ProviderPages(ProviderLogins logins, RandomGenerator random, ConsoleLocat
         Response reject(int status, String reason);
 
         boolean isSecure(Request request);
+    }
+
+    ProviderPages(ProviderLogins logins, RandomGenerator random, ConsoleLocation location) {
+        this.logins = logins;
+        this.random = random;
+        this.location = location;
     }
 
     private String cookie() {

@@ -20,8 +20,12 @@ import software.amazon.awssdk.services.s3.model.Bucket;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** Searches buckets, objects, users, servers, volumes and rejected requests. */
-record SearchPage(UserStorage storage, UserPages users, ClusterWatch cluster) {
+final class SearchPage {
     private static final int MAX_RESULTS = 50;
+
+    private final UserStorage storage;
+    private final UserPages users;
+    private final ClusterWatch cluster;
 
     /**
      * A search result.
@@ -30,6 +34,12 @@ record SearchPage(UserStorage storage, UserPages users, ClusterWatch cluster) {
      * @param address URL of the result's page
      */
     private record Hit(String type, String name, String address) {}
+
+    SearchPage(UserStorage storage, UserPages users, ClusterWatch cluster) {
+        this.storage = storage;
+        this.users = users;
+        this.cluster = cluster;
+    }
 
     Page page() {
         return Page.of("search", "", this::show);

@@ -27,15 +27,36 @@ import java.util.function.Consumer;
 /**
  * Opens connections from one event loop to one peer. Host names are resolved on a virtual thread, never on the loop,
  * and each resolved address is tried in turn.
- *
- * @param peer {@code host:port}
- * @param tls the TLS layer, or empty for plaintext
  */
-record PeerConnector(EventLoop loop, HttpRuntime runtime, Ticker ticker, String peer, Optional<TlsLayer> tls) {
+final class PeerConnector {
     private static final int CONNECT_MILLIS = 5_000;
     private static final int MAX_HEAD_BYTES = 128 << 10;
     private static final int MAX_LINE_BYTES = 8 << 10;
     private static final int MAX_PORT = 65_535;
+
+    private final EventLoop loop;
+    private final HttpRuntime runtime;
+    private final Ticker ticker;
+    private final String peer;
+    private final Optional<TlsLayer> tls;
+
+    /**
+     * Creates a connector.
+     *
+     * @param peer {@code host:port}
+     * @param tls the TLS layer, or empty for plaintext
+     */
+    PeerConnector(EventLoop loop, HttpRuntime runtime, Ticker ticker, String peer, Optional<TlsLayer> tls) {
+        this.tls = tls;
+        this.loop = loop;
+        this.runtime = runtime;
+        this.ticker = ticker;
+        this.peer = peer;
+    }
+
+    Ticker ticker() {
+        return ticker;
+    }
 
     /**
      * Connects, then invokes one of the two callbacks on the loop. The connection decodes HTTP responses; the caller

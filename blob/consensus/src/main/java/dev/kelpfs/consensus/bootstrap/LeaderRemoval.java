@@ -19,9 +19,17 @@ import java.util.concurrent.TimeUnit;
  * the Raft library would shut it down while holding a lock and wait for pending writes that need the same lock, which
  * can deadlock the master.
  */
-record LeaderRemoval(RpcChannels channels, Ticker ticker) {
+final class LeaderRemoval {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final long RETRY_DELAY_MILLIS = 50;
+
+    private final RpcChannels channels;
+    private final Ticker ticker;
+
+    LeaderRemoval(RpcChannels channels, Ticker ticker) {
+        this.channels = channels;
+        this.ticker = ticker;
+    }
 
     /**
      * Sends the removal request to the new leader, retrying until the master is no longer a member. Retries are needed

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Starts an election without waiting for the election timeout when the leader's process is known to have exited. The
  * remaining masters are staggered by id, because simultaneous candidates would split the vote.
  */
-record FastElection(RaftServer server, RaftServer.Division division, RaftPeerId self) {
+final class FastElection {
     private static final Logger LOG = LoggerFactory.getLogger(FastElection.class);
     /**
      * Delay between the election attempts of consecutive masters. An election takes a fraction of this time, but busy
@@ -27,6 +27,16 @@ record FastElection(RaftServer server, RaftServer.Division division, RaftPeerId 
      * costs nothing with three masters, because neither survivor can win without the other's vote.
      */
     private static final Duration STAGGER = Duration.ofMillis(300);
+
+    private final RaftServer server;
+    private final RaftServer.Division division;
+    private final RaftPeerId self;
+
+    FastElection(RaftServer server, RaftServer.Division division, RaftPeerId self) {
+        this.server = server;
+        this.division = division;
+        this.self = self;
+    }
 
     /** Waits for this master's turn and starts an election, unless a new leader or term has appeared by then. */
     void electInTurn(LeaderProbe.WatchedLeader lost) {

@@ -7,16 +7,27 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/**
- * Waits for volume servers that {@link GrowthReadiness} still expects to connect. Thread-safe.
- *
- * @param facts supplies the current information about missing servers
- */
-record ExpectedServers(Supplier<GrowthReadiness.Facts> facts, LiveTopology topology, Ticker ticker) {
+/** Waits for volume servers that {@link GrowthReadiness} still expects to connect. Thread-safe. */
+final class ExpectedServers {
     /** How long to wait for new volumes to be committed to the registry, which makes them writable. */
     private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(2);
     /** Maximum time that volume creation is deferred, even if servers keep connecting. */
     private static final Duration MAX_HOLD = Duration.ofSeconds(5);
+
+    private final Supplier<GrowthReadiness.Facts> facts;
+    private final LiveTopology topology;
+    private final Ticker ticker;
+
+    /**
+     * Creates an instance.
+     *
+     * @param facts supplies the current information about missing servers
+     */
+    ExpectedServers(Supplier<GrowthReadiness.Facts> facts, LiveTopology topology, Ticker ticker) {
+        this.facts = facts;
+        this.topology = topology;
+        this.ticker = ticker;
+    }
 
     /**
      * Returns how long to keep waiting for missing servers before creating volumes, or zero if there is no need to

@@ -17,8 +17,18 @@ import java.util.OptionalLong;
  * Handles {@code /dir/assign}, on the event loop if an id is available immediately, and otherwise on a thread that may
  * block. Source: docs/protocol/master.md, Assigning file ids.
  */
-record AssignHandler(Assigner assigner, AssignParameters.Defaults defaults, TokenKey tokens) {
+final class AssignHandler {
     private static final long MAX_UINT32 = 0xffff_ffffL;
+
+    private final Assigner assigner;
+    private final AssignParameters.Defaults defaults;
+    private final TokenKey tokens;
+
+    AssignHandler(Assigner assigner, AssignParameters.Defaults defaults, TokenKey tokens) {
+        this.assigner = assigner;
+        this.defaults = defaults;
+        this.tokens = tokens;
+    }
 
     void handle(Exchange exchange, MasterParameters parameters) {
         AssignOptions options;

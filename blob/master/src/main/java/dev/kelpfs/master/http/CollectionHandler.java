@@ -13,7 +13,17 @@ import java.util.List;
  * Handles {@code /collection/info}, which reports a collection's usage as of the last heartbeats, and
  * {@code /col/delete}. Source: docs/protocol/master.md, Managing volumes over HTTP.
  */
-record CollectionHandler(LiveTopology topology, CollectionRemover remover, long sizeLimitBytes) {
+final class CollectionHandler {
+    private final LiveTopology topology;
+    private final CollectionRemover remover;
+    private final long sizeLimitBytes;
+
+    CollectionHandler(LiveTopology topology, CollectionRemover remover, long sizeLimitBytes) {
+        this.topology = topology;
+        this.remover = remover;
+        this.sizeLimitBytes = sizeLimitBytes;
+    }
+
     Response info(MasterParameters parameters) {
         String name = parameters.text("collection");
         if (name.isEmpty()) return parameters.error(400, "collection is required");

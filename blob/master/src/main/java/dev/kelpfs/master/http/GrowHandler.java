@@ -15,8 +15,18 @@ import java.util.OptionalLong;
  * Handles {@code /vol/grow}, which creates volumes on demand. Source: docs/protocol/master.md, Managing volumes over
  * HTTP.
  */
-record GrowHandler(VolumeGrower grower, LiveTopology topology, AssignParameters.Defaults defaults) {
+final class GrowHandler {
     private static final int MAX_SECONDS = 120;
+
+    private final VolumeGrower grower;
+    private final LiveTopology topology;
+    private final AssignParameters.Defaults defaults;
+
+    GrowHandler(VolumeGrower grower, LiveTopology topology, AssignParameters.Defaults defaults) {
+        this.grower = grower;
+        this.topology = topology;
+        this.defaults = defaults;
+    }
 
     Response grow(MasterParameters parameters) throws InterruptedException {
         GrowthRequest request;

@@ -19,17 +19,34 @@ import java.util.function.IntUnaryOperator;
 /**
  * Handles {@code /dir/lookup} and redirects for {@code /{fileId}}. Never blocks. Source: docs/protocol/master.md,
  * Looking up volumes.
- *
- * @param locate locates a volume in the given collection; must not block
- * @param random returns a number from 0 (inclusive) to its argument (exclusive); must be thread-safe
- * @param scheme the scheme of volume server URLs: {@code http://} or {@code https://}
  */
-record LookupHandler(
-        BiFunction<VolumeId, String, Found> locate,
-        TokenKey writeTokens,
-        TokenKey readTokens,
-        IntUnaryOperator random,
-        String scheme) {
+final class LookupHandler {
+    private final BiFunction<VolumeId, String, Found> locate;
+    private final TokenKey writeTokens;
+    private final TokenKey readTokens;
+    private final IntUnaryOperator random;
+    private final String scheme;
+
+    /**
+     * Creates the handler.
+     *
+     * @param locate locates a volume in the given collection; must not block
+     * @param random returns a number from 0 (inclusive) to its argument (exclusive); must be thread-safe
+     * @param scheme the scheme of volume server URLs: {@code http://} or {@code https://}
+     */
+    LookupHandler(
+            BiFunction<VolumeId, String, Found> locate,
+            TokenKey writeTokens,
+            TokenKey readTokens,
+            IntUnaryOperator random,
+            String scheme) {
+        this.scheme = scheme;
+        this.locate = locate;
+        this.writeTokens = writeTokens;
+        this.readTokens = readTokens;
+        this.random = random;
+    }
+
     /**
      * Returns whether the lookup can be served locally. False if the volume is unknown here, since another master may
      * know it.

@@ -15,20 +15,35 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/**
- * The human-readable status page: leader, servers and current problems. Plain HTML without scripts.
- *
- * @param waitReason supplies a description of any problem that requires operator action, or the empty string if there
- *     is none
- */
-record StatusPage(
-        LeadershipStatus leadership,
-        LiveTopology topology,
-        long sizeLimitMib,
-        Supplier<String> waitReason,
-        Supplier<List<AutomaticRepair>> repairs) {
+/** The human-readable status page: leader, servers and current problems. Plain HTML without scripts. */
+final class StatusPage {
     private static final int SHOWN_CONFLICTS = 50;
     private static final int SHOWN_DOWN = 200;
+
+    private final LeadershipStatus leadership;
+    private final LiveTopology topology;
+    private final long sizeLimitMib;
+    private final Supplier<String> waitReason;
+    private final Supplier<List<AutomaticRepair>> repairs;
+
+    /**
+     * Creates the page.
+     *
+     * @param waitReason supplies a description of any problem that requires operator action, or the empty string if
+     *     there is none
+     */
+    StatusPage(
+            LeadershipStatus leadership,
+            LiveTopology topology,
+            long sizeLimitMib,
+            Supplier<String> waitReason,
+            Supplier<List<AutomaticRepair>> repairs) {
+        this.repairs = repairs;
+        this.leadership = leadership;
+        this.topology = topology;
+        this.sizeLimitMib = sizeLimitMib;
+        this.waitReason = waitReason;
+    }
 
     Response response() {
         List<NodeSummary> nodes = topology.nodes();

@@ -30,8 +30,7 @@ import java.util.concurrent.TimeUnit;
  * Handles {@code /submit}, which proxies an upload through the master so that clients can store a file with a single
  * request. Source: docs/protocol/master.md, Submitting a file.
  */
-record SubmitHandler(
-        Assigner assigner, AssignParameters.Defaults defaults, TokenKey tokens, UploadForwarder relay, Ticker ticker) {
+final class SubmitHandler {
     private static final long MAX_BYTES = 256L << 20;
     /** Extra bytes allowed for multipart overhead and non-file fields. */
     private static final long FORM_BYTES = 1 << 20;
@@ -41,6 +40,25 @@ record SubmitHandler(
     private static final List<String> FILE_PARAMETERS = List.of("ts", "cm", "fsync");
 
     private static final List<String> UNSUPPORTED = List.of("Content-Range", "If-Match", "If-Unmodified-Since");
+
+    private final Assigner assigner;
+    private final AssignParameters.Defaults defaults;
+    private final TokenKey tokens;
+    private final UploadForwarder relay;
+    private final Ticker ticker;
+
+    SubmitHandler(
+            Assigner assigner,
+            AssignParameters.Defaults defaults,
+            TokenKey tokens,
+            UploadForwarder relay,
+            Ticker ticker) {
+        this.assigner = assigner;
+        this.defaults = defaults;
+        this.tokens = tokens;
+        this.relay = relay;
+        this.ticker = ticker;
+    }
 
     /** Handles an upload. Parameters are only read from the query, because the body is the file. */
     void handle(Exchange exchange) {

@@ -12,15 +12,30 @@ import java.util.function.Function;
 /**
  * Handles {@code /vol/vacuum}: vacuums all volumes, then responds with the topology. Source: docs/protocol/master.md,
  * Managing volumes over HTTP.
- *
- * @param threads executor for the vacuum, so that it survives a client disconnect
- * @param status renders the success response
  */
-record VacuumHandler(
-        Vacuumer vacuumer,
-        double defaultThreshold,
-        ExecutorService threads,
-        Function<MasterParameters, Response> status) {
+final class VacuumHandler {
+    private final Vacuumer vacuumer;
+    private final double defaultThreshold;
+    private final ExecutorService threads;
+    private final Function<MasterParameters, Response> status;
+
+    /**
+     * Creates the handler.
+     *
+     * @param threads executor for the vacuum, so that it survives a client disconnect
+     * @param status renders the success response
+     */
+    VacuumHandler(
+            Vacuumer vacuumer,
+            double defaultThreshold,
+            ExecutorService threads,
+            Function<MasterParameters, Response> status) {
+        this.vacuumer = vacuumer;
+        this.defaultThreshold = defaultThreshold;
+        this.threads = threads;
+        this.status = status;
+    }
+
     Response vacuum(MasterParameters parameters) throws InterruptedException {
         double threshold;
         try {

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * changed volumes, full volume lists, EC shards, digest. Guarded by the same lock as {@link Topology}. Source:
  * docs/protocol/master.md, Heartbeats.
  */
-record HeartbeatProcessor(Topology topology) {
+final class HeartbeatProcessor {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatProcessor.class);
 
     private static final String DEFAULT_DATA_CENTER = "DefaultDataCenter";
@@ -41,6 +41,12 @@ record HeartbeatProcessor(Topology topology) {
      * space.
      */
     static final long MAX_COUNTED_KEY = Long.MAX_VALUE - (1L << 40);
+
+    private final Topology topology;
+
+    HeartbeatProcessor(Topology topology) {
+        this.topology = topology;
+    }
 
     HeartbeatOutcome process(HeartbeatSession stream, Heartbeat heartbeat, long nowNanos, TopologyEffects effects) {
         if (stream.ended) return new HeartbeatOutcome.Ignored();

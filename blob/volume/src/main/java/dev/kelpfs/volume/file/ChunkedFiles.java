@@ -23,7 +23,19 @@ import java.util.Optional;
  *
  * <p>Source: docs/protocol/volume-server.md, Chunk manifests.
  */
-record ChunkedFiles(Store store, RecordContents contents, PeerChunks peers, ManifestMemory memory) {
+final class ChunkedFiles {
+    private final Store store;
+    private final RecordContents contents;
+    private final PeerChunks peers;
+    private final ManifestMemory memory;
+
+    ChunkedFiles(Store store, RecordContents contents, PeerChunks peers, ManifestMemory memory) {
+        this.memory = memory;
+        this.store = store;
+        this.contents = contents;
+        this.peers = peers;
+    }
+
     /**
      * Reads the manifest in a record without closing the record.
      *

@@ -24,7 +24,7 @@ import java.util.Set;
  *
  * <p>Source: docs/protocol/volume-server.md, Volumes on other servers.
  */
-record ProxiedRead(PeerClient peers) {
+final class ProxiedRead {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_REDIRECTS = 3;
     private static final int MIN_ERROR_STATUS = 400;
@@ -43,6 +43,12 @@ record ProxiedRead(PeerClient peers) {
             "expect",
             "date",
             "server");
+
+    private final PeerClient peers;
+
+    ProxiedRead(PeerClient peers) {
+        this.peers = peers;
+    }
 
     /**
      * Fetches a file from the given server.

@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
  * Builds the HTTP requests that replicate writes and deletes in SeaweedFS's format: a single-part multipart form for a
  * write, and just the path for a delete. The data is not copied.
  */
-record ReplicaRequests(RandomGenerator random) {
+final class ReplicaRequests {
     /**
      * Timeout for replica writes and deletes. A live server responds within milliseconds, but a disk may stall for
      * several seconds.
@@ -29,6 +29,12 @@ record ReplicaRequests(RandomGenerator random) {
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
     /** Timeout for forwarded requests. The target server has to wait for its peers, and possibly for their fsyncs. */
     private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(35);
+
+    private final RandomGenerator random;
+
+    ReplicaRequests(RandomGenerator random) {
+        this.random = random;
+    }
 
     /** Builds one replication request per peer for a write. */
     List<PeerRequest> write(ReplicaWrite write, List<String> peers, String requestId) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads the target store directly, in pages, so that the store can be written during a traversal. */
-record StoredTree(EntryStore store, InstantSource clock) {
+final class StoredTree {
     private static final int PAGE_ENTRIES = 500;
 
     /** Receives the pages of a traversal. */
@@ -24,6 +24,14 @@ record StoredTree(EntryStore store, InstantSource clock) {
     interface PageVisitor {
         /** Handles a page that was just read, and returns false to stop. */
         boolean visit(EntryPath directory, List<Entry> page) throws IOException;
+    }
+
+    private final EntryStore store;
+    private final InstantSource clock;
+
+    StoredTree(EntryStore store, InstantSource clock) {
+        this.store = store;
+        this.clock = clock;
     }
 
     List<Entry> page(EntryPath directory, String after) throws IOException {

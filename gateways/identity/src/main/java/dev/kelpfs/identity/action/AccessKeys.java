@@ -19,11 +19,29 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Manages user access keys. A secret is shown only once, to the caller that creates the key. */
-record AccessKeys(
-        IamFiles files, Users users, StoredIdentities identities, CredentialGenerator newKeys, InstantSource clock) {
+final class AccessKeys {
     static final int MAX_KEYS_PER_USER = 2;
     private static final String ACTIVE = "Active";
     private static final List<String> STATUSES = List.of(ACTIVE, "Inactive");
+
+    private final IamFiles files;
+    private final Users users;
+    private final StoredIdentities identities;
+    private final CredentialGenerator newKeys;
+    private final InstantSource clock;
+
+    AccessKeys(
+            IamFiles files,
+            Users users,
+            StoredIdentities identities,
+            CredentialGenerator newKeys,
+            InstantSource clock) {
+        this.files = files;
+        this.users = users;
+        this.identities = identities;
+        this.newKeys = newKeys;
+        this.clock = clock;
+    }
 
     void create(Call call, ResponseDocument response) throws IOException {
         String name = Users.name(call);

@@ -16,10 +16,22 @@ import java.time.InstantSource;
 import java.util.List;
 
 /** IAM actions on groups and group membership. */
-record Groups(IamFiles files, Users users, CredentialGenerator newKeys, InstantSource clock) {
+final class Groups {
     static final int MAX_NAME_LENGTH = 128;
     static final String NAME = "GroupName";
     static final int MAX_GROUPS_PER_USER = 10;
+
+    private final IamFiles files;
+    private final Users users;
+    private final CredentialGenerator newKeys;
+    private final InstantSource clock;
+
+    Groups(IamFiles files, Users users, CredentialGenerator newKeys, InstantSource clock) {
+        this.files = files;
+        this.users = users;
+        this.newKeys = newKeys;
+        this.clock = clock;
+    }
 
     private static String name(Call call) {
         return call.form().name(NAME, MAX_NAME_LENGTH);

@@ -27,12 +27,22 @@ import java.util.function.Function;
  * IAM actions on managed policies and their versions. A managed policy can be attached to many entities; its default
  * version is the one in effect.
  */
-record ManagedPolicies(IamFiles files, CredentialGenerator newKeys, InstantSource clock) {
+final class ManagedPolicies {
     private static final int MAX_NAME_LENGTH = 128;
     private static final int MAX_DOCUMENT_LENGTH = 6144;
     static final int MAX_VERSIONS = 5;
     private static final String ARN = "PolicyArn";
     private static final String FIRST_VERSION = "v1";
+
+    private final IamFiles files;
+    private final CredentialGenerator newKeys;
+    private final InstantSource clock;
+
+    ManagedPolicies(IamFiles files, CredentialGenerator newKeys, InstantSource clock) {
+        this.files = files;
+        this.newKeys = newKeys;
+        this.clock = clock;
+    }
 
     /**
      * Returns the ARN of a policy given the name under which it is attached, or empty if the policy has been deleted.

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** IAM actions on OpenID Connect identity providers, whose tokens can be exchanged for sessions. */
-record Providers(IamFiles files, InstantSource clock) {
+final class Providers {
     /**
      * Tag that holds the provider's JWKS URL, for providers whose discovery document is unreachable or does not list
      * one.
@@ -31,6 +31,14 @@ record Providers(IamFiles files, InstantSource clock) {
     private static final String ARN = "OpenIDConnectProviderArn";
     private static final int MAX_NAME_LENGTH = 200;
     private static final int MAX_CLIENT_IDS = 100;
+
+    private final IamFiles files;
+    private final InstantSource clock;
+
+    Providers(IamFiles files, InstantSource clock) {
+        this.files = files;
+        this.clock = clock;
+    }
 
     String arn(String name) {
         return new Arns(files.account()).of(RecordKind.PROVIDERS, "/", name);

@@ -20,12 +20,24 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** IAM actions on roles, which callers assume temporarily. Role policies are handled by {@link EntityPolicies}. */
-record Roles(IamFiles files, StoredIdentities identities, CredentialGenerator newKeys, InstantSource clock) {
+final class Roles {
     static final String NAME = "RoleName";
     static final int MAX_NAME_LENGTH = 64;
     private static final int MIN_SESSION_SECONDS = 3600;
     private static final int MAX_SESSION_SECONDS = 43_200;
     private static final int MAX_DESCRIPTION_LENGTH = 1000;
+
+    private final IamFiles files;
+    private final StoredIdentities identities;
+    private final CredentialGenerator newKeys;
+    private final InstantSource clock;
+
+    Roles(IamFiles files, StoredIdentities identities, CredentialGenerator newKeys, InstantSource clock) {
+        this.files = files;
+        this.identities = identities;
+        this.newKeys = newKeys;
+        this.clock = clock;
+    }
 
     private static String name(Call call) {
         return call.form().name(NAME, MAX_NAME_LENGTH);

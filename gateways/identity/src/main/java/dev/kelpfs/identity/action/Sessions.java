@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** STS actions, which issue temporary credentials. */
-record Sessions(StoredIdentities identities, InstantSource clock) {
+final class Sessions {
     private static final int MIN_SECONDS = 900;
     private static final int DEFAULT_SECONDS = 3600;
     private static final int MAX_ROLE_SECONDS = 43_200;
@@ -33,6 +33,14 @@ record Sessions(StoredIdentities identities, InstantSource clock) {
     private static final int MAX_TOKEN_LENGTH = 6000;
     private static final int MAX_NAME_LENGTH = 64;
     private static final int MAX_FEDERATED_NAME_LENGTH = 32;
+
+    private final StoredIdentities identities;
+    private final InstantSource clock;
+
+    Sessions(StoredIdentities identities, InstantSource clock) {
+        this.identities = identities;
+        this.clock = clock;
+    }
 
     void callerIdentity(Call call, ResponseDocument response) {
         if (call.isAnonymous()) throw unsigned();

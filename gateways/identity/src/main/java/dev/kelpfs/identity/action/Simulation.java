@@ -29,13 +29,26 @@ import java.util.function.Function;
 /**
  * The policy simulator: reports how policies evaluate for given actions, and which statement decides. Only the bucket
  * policy passed in the call ({@code ResourcePolicy}) is considered, not the stored one.
- *
- * @param kinds maps a policy action to the corresponding identity action
- * @param account the account whose users and roles can be simulated
  */
-record Simulation(StoredIdentities identities, Function<String, Optional<ActionKind>> kinds, IamAccount account) {
+final class Simulation {
     private static final int MAX_PAIRS = 1000;
     private static final String S3_ARN_PREFIX = "arn:aws:s3:::";
+
+    private final StoredIdentities identities;
+    private final Function<String, Optional<ActionKind>> kinds;
+    private final IamAccount account;
+
+    /**
+     * Creates a simulator.
+     *
+     * @param kinds maps a policy action to the corresponding identity action
+     * @param account the account whose users and roles can be simulated
+     */
+    Simulation(StoredIdentities identities, Function<String, Optional<ActionKind>> kinds, IamAccount account) {
+        this.account = account;
+        this.identities = identities;
+        this.kinds = kinds;
+    }
 
     /** Simulates the permissions of a user or role. */
     void simulatePrincipal(Call call, ResponseDocument response) throws IOException {

@@ -31,10 +31,20 @@ import java.util.Optional;
  * Issues sessions to callers authenticated by an identity provider, such as single sign-on users and Kubernetes
  * workloads.
  */
-record WebIdentities(Sessions sessions, Providers providers, ProviderTokens tokens) {
+final class WebIdentities {
     private static final String ACTION = "sts:AssumeRoleWithWebIdentity";
     private static final String TAGS = "https://aws.amazon.com/tags";
     private static final int MAX_NAME_LENGTH = 64;
+
+    private final Sessions sessions;
+    private final Providers providers;
+    private final ProviderTokens tokens;
+
+    WebIdentities(Sessions sessions, Providers providers, ProviderTokens tokens) {
+        this.sessions = sessions;
+        this.providers = providers;
+        this.tokens = tokens;
+    }
 
     void assumeRole(Call call, ResponseDocument response) throws IOException {
         // May block to fetch the provider's keys.

@@ -29,12 +29,14 @@ import java.util.function.IntSupplier;
  * </ul>
  *
  * <p>Not thread-safe.
- *
- * @param isVersioned whether the bucket's objects can have versions
- * @param sizeHint supplies an estimate of how many more keys the visitor needs, to avoid over-fetching; 0 if unknown
  */
-record KeyWalk(FileTree files, boolean isVersioned, IntSupplier sizeHint, Visitor visitor) {
+final class KeyWalk {
     private static final char AFTER_SLASH = '/' + 1;
+
+    private final FileTree files;
+    private final boolean isVersioned;
+    private final IntSupplier sizeHint;
+    private final Visitor visitor;
 
     /** Callback for each key; returning false stops the walk. */
     @FunctionalInterface
@@ -46,6 +48,20 @@ record KeyWalk(FileTree files, boolean isVersioned, IntSupplier sizeHint, Visito
          * @param versions the directory that holds the object's versions; empty if there is none
          */
         boolean visit(String key, Optional<Entry> object, Optional<Entry> versions) throws IOException;
+    }
+
+    /**
+     * Creates a walk.
+     *
+     * @param isVersioned whether the bucket's objects can have versions
+     * @param sizeHint supplies an estimate of how many more keys the visitor needs, to avoid over-fetching; 0 if
+     *     unknown
+     */
+    KeyWalk(FileTree files, boolean isVersioned, IntSupplier sizeHint, Visitor visitor) {
+        this.files = files;
+        this.isVersioned = isVersioned;
+        this.sizeHint = sizeHint;
+        this.visitor = visitor;
     }
 
     /**

@@ -25,15 +25,31 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /** Writes log objects to target buckets that permit it. Thread-safe. */
-record LogDelivery(
-        ObjectTree objects,
-        ObjectWriter writer,
-        UploadAttributes attributes,
-        Encryption encryption,
-        InstantSource clock,
-        RandomGenerator random) {
+final class LogDelivery {
     /** The service principal, as it appears in bucket policies. */
     private static final String SERVICE = "logging.s3.amazonaws.com";
+
+    private final ObjectTree objects;
+    private final ObjectWriter writer;
+    private final UploadAttributes attributes;
+    private final Encryption encryption;
+    private final InstantSource clock;
+    private final RandomGenerator random;
+
+    LogDelivery(
+            ObjectTree objects,
+            ObjectWriter writer,
+            UploadAttributes attributes,
+            Encryption encryption,
+            InstantSource clock,
+            RandomGenerator random) {
+        this.objects = objects;
+        this.writer = writer;
+        this.attributes = attributes;
+        this.encryption = encryption;
+        this.clock = clock;
+        this.random = random;
+    }
 
     /**
      * Returns the target bucket for log objects.

@@ -21,8 +21,18 @@ import org.slf4j.LoggerFactory;
  * Deletes the remote objects of removed files. An uncached file's content exists only in its remote object, so if the
  * file was only moved out of the mount, its content is fetched first. If the new path is unknown, the object is kept.
  */
-record ObjectDeletion(FilerClient filer, Mounts mounts, RemoteEntryUpdater entryUpdater) {
+final class ObjectDeletion {
     private static final Logger LOG = LoggerFactory.getLogger(ObjectDeletion.class);
+
+    private final FilerClient filer;
+    private final Mounts mounts;
+    private final RemoteEntryUpdater entryUpdater;
+
+    ObjectDeletion(FilerClient filer, Mounts mounts, RemoteEntryUpdater entryUpdater) {
+        this.filer = filer;
+        this.mounts = mounts;
+        this.entryUpdater = entryUpdater;
+    }
 
     /**
      * Deletes a removed file's object, if it is safe to do so.

@@ -14,11 +14,20 @@ import java.util.regex.Pattern;
 
 /**
  * Uploads files with {@code curl}, as a user would: assign from a master, then upload to a volume server. Thread-safe.
- *
- * @param file the file to upload
  */
-record Curl(Path file) {
+final class Curl {
     private static final Pattern ASSIGNED = Pattern.compile("\"fid\":\"([^\"]+)\".*\"url\":\"([^\"]+)\"");
+
+    private final Path file;
+
+    /**
+     * Creates a client.
+     *
+     * @param file the file to upload
+     */
+    Curl(Path file) {
+        this.file = file;
+    }
 
     /**
      * Assigns a file id with a single request.

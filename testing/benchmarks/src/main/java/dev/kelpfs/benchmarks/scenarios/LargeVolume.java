@@ -22,7 +22,7 @@ import java.util.SplittableRandom;
  * Measures writing and opening a volume with many small needles. Each open runs in a new process, as after a server
  * restart.
  */
-record LargeVolume(Path directory, Ticker ticker) {
+final class LargeVolume {
     private static final int ID = 1;
     private static final int DATA_BYTES = 16;
     /** Spacing between keys. In a real cluster, the keys in between are assigned to other volumes. */
@@ -46,6 +46,14 @@ record LargeVolume(Path directory, Ticker ticker) {
             "-Xmx512m",
             "-XX:MaxNewSize=20m",
             "-Dslf4j.internal.verbosity=ERROR");
+
+    private final Path directory;
+    private final Ticker ticker;
+
+    LargeVolume(Path directory, Ticker ticker) {
+        this.directory = directory;
+        this.ticker = ticker;
+    }
 
     /**
      * Writes the volume.

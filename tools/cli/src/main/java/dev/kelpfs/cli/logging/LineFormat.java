@@ -15,10 +15,20 @@ import java.time.format.DateTimeFormatter;
  * UTC. An exception that indicates a bug is logged with its stack trace. An exception from an external failure is
  * logged as its chain of cause messages, with the stack trace only if verbosity is above 0.
  */
-record LineFormat(boolean json, boolean stackTraces, ZoneId zone) {
+final class LineFormat {
     private static final DateTimeFormatter PLAIN_TIME = DateTimeFormatter.ofPattern("MMdd HH:mm:ss.SSSSSS");
     private static final DateTimeFormatter JSON_TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.nnnnnnnnn'Z'");
+
+    private final boolean json;
+    private final boolean stackTraces;
+    private final ZoneId zone;
+
+    LineFormat(boolean json, boolean stackTraces, ZoneId zone) {
+        this.json = json;
+        this.stackTraces = stackTraces;
+        this.zone = zone;
+    }
 
     /** Returns the formatted line, including the line terminator. */
     String format(ILoggingEvent event) {

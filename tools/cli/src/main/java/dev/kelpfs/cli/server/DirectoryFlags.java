@@ -17,10 +17,16 @@ import org.slf4j.LoggerFactory;
  * Prepares directories given by flags: expands a leading {@code ~} to a home directory, and creates missing directories
  * along with their parents.
  */
-record DirectoryFlags(ProcessContext context) {
+final class DirectoryFlags {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryFlags.class);
     private static final Path PASSWORD_FILE = Path.of("/etc/passwd");
     private static final int HOME_COLUMN = 5;
+
+    private final ProcessContext context;
+
+    DirectoryFlags(ProcessContext context) {
+        this.context = context;
+    }
 
     /**
      * Prepares each directory in a comma-separated list. An empty list selects the temporary directory.

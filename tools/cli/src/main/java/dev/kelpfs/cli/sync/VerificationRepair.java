@@ -16,11 +16,23 @@ import java.util.List;
 import java.util.Optional;
 
 /** Implements the {@code -repair} option of {@code weed filer.sync.verify}. */
-record VerificationRepair(Invocation invocation, ToolRun tool, Side a, Side b) {
+final class VerificationRepair {
     /** Maximum number of paths repaired per run, to bound memory use. */
     static final int MAX_PATHS = 100_000;
 
     private static final Limits LIMITS = new Limits(32, 32, 0);
+
+    private final Invocation invocation;
+    private final ToolRun tool;
+    private final Side a;
+    private final Side b;
+
+    VerificationRepair(Invocation invocation, ToolRun tool, Side a, Side b) {
+        this.invocation = invocation;
+        this.tool = tool;
+        this.a = a;
+        this.b = b;
+    }
 
     void repair(List<Difference> differences) throws IOException {
         ProcessContext context = invocation.context();

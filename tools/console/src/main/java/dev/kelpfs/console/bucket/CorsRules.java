@@ -14,9 +14,15 @@ import java.util.List;
 import software.amazon.awssdk.services.s3.model.CORSRule;
 
 /** The CORS rules section of the bucket settings page. */
-record CorsRules(UserStorage storage) {
+final class CorsRules {
     private static final List<String> READ_METHODS = List.of("GET", "HEAD");
     private static final List<String> WRITE_METHODS = List.of("GET", "HEAD", "PUT", "POST", "DELETE");
+
+    private final UserStorage storage;
+
+    CorsRules(UserStorage storage) {
+        this.storage = storage;
+    }
 
     private List<CORSRule> rules(LoginSession session, String bucket) {
         try {

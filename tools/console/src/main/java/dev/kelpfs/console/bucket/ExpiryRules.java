@@ -22,9 +22,15 @@ import software.amazon.awssdk.services.s3.model.S3Object;
  * The lifecycle rules section: manages expiration rules and previews what they would delete. Other rule types are
  * listed and preserved.
  */
-record ExpiryRules(UserStorage storage) {
+final class ExpiryRules {
     private static final int MAX_PAGES = 3;
     private static final int MAX_DAYS = 36_500;
+
+    private final UserStorage storage;
+
+    ExpiryRules(UserStorage storage) {
+        this.storage = storage;
+    }
 
     private List<LifecycleRule> rules(LoginSession session, String bucket) {
         try {

@@ -16,12 +16,8 @@ import software.amazon.awssdk.services.s3.model.FilterRule;
 import software.amazon.awssdk.services.s3.model.GetBucketNotificationConfigurationResponse;
 import software.amazon.awssdk.services.s3.model.QueueConfiguration;
 
-/**
- * The event notifications section of the bucket settings page.
- *
- * @param files the file tree that stores the notification targets
- */
-record NotificationRules(UserStorage storage, FileTree files) {
+/** The event notifications section of the bucket settings page. */
+final class NotificationRules {
     private static final int MAX_TARGETS = 200;
     private static final Map<String, List<String>> EVENTS = Map.of(
             "all",
@@ -30,6 +26,19 @@ record NotificationRules(UserStorage storage, FileTree files) {
             List.of("s3:ObjectCreated:*"),
             "removed",
             List.of("s3:ObjectRemoved:*", "s3:LifecycleExpiration:*"));
+
+    private final UserStorage storage;
+    private final FileTree files;
+
+    /**
+     * Creates the section.
+     *
+     * @param files the file tree that stores the notification targets
+     */
+    NotificationRules(UserStorage storage, FileTree files) {
+        this.storage = storage;
+        this.files = files;
+    }
 
     private GetBucketNotificationConfigurationResponse rules(PageContext context, String bucket) {
         return storage.call(s3 -> s3.getBucketNotificationConfiguration(

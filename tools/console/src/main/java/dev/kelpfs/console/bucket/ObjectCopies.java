@@ -8,8 +8,16 @@ import dev.kelpfs.http.Response;
 import java.io.IOException;
 
 /** Copies or moves a single object. */
-record ObjectCopies(UserStorage storage, BucketPermissions permissions) {
+final class ObjectCopies {
     private static final int PRECONDITION_FAILED = 412;
+
+    private final UserStorage storage;
+    private final BucketPermissions permissions;
+
+    ObjectCopies(UserStorage storage, BucketPermissions permissions) {
+        this.storage = storage;
+        this.permissions = permissions;
+    }
 
     /** Renders the form, or nothing if the user lacks write permission at the object's location. */
     Html of(PageContext context, String bucket, String key) {

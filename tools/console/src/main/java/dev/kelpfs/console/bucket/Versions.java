@@ -15,10 +15,16 @@ import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.ObjectVersion;
 
 /** The version list of an object. */
-record Versions(UserStorage storage) {
+final class Versions {
     private static final int MAX_VERSIONS = 100;
 
     private record Row(Instant changed, Html html) {}
+
+    private final UserStorage storage;
+
+    Versions(UserStorage storage) {
+        this.storage = storage;
+    }
 
     /** Renders the table, or nothing if there is only one version or the user may not list versions. */
     Html of(LoginSession session, String bucket, String key) {

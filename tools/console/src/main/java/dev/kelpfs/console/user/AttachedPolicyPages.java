@@ -15,8 +15,14 @@ import java.util.List;
 import java.util.Set;
 
 /** The policies of a user or group: attaches and detaches managed policies, and edits inline policies. */
-record AttachedPolicyPages(Iam iam) {
+final class AttachedPolicyPages {
     private static final String MAX_ITEMS = "1000";
+
+    private final Iam iam;
+
+    AttachedPolicyPages(Iam iam) {
+        this.iam = iam;
+    }
 
     List<Page> all() {
         return List.of(

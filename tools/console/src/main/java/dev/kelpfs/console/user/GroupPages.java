@@ -12,8 +12,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** IAM group pages. Members inherit the group's policies. */
-record GroupPages(Iam iam, AttachedPolicyPages policies) {
+final class GroupPages {
     private static final String NAME = "GroupName";
+
+    private final Iam iam;
+    private final AttachedPolicyPages policies;
+
+    GroupPages(Iam iam, AttachedPolicyPages policies) {
+        this.iam = iam;
+        this.policies = policies;
+    }
 
     List<Page> all() {
         return List.of(

@@ -17,7 +17,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Calls IAM actions as the logged-in user, who must have permission for them. Thread-safe. */
-record Iam(IamApi api) {
+final class Iam {
+    private final IamApi api;
+
+    Iam(IamApi api) {
+        this.api = api;
+    }
+
     /**
      * Calls an action.
      *

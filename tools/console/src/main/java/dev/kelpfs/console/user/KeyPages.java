@@ -14,7 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Access key pages: last-used times, creation, deactivation and deletion. */
-record KeyPages(Iam iam) {
+final class KeyPages {
+    private final Iam iam;
+
+    KeyPages(Iam iam) {
+        this.iam = iam;
+    }
+
     List<Page> all() {
         return List.of(Page.of("key-create", "", this::create), Page.of("key-change", "", this::change));
     }

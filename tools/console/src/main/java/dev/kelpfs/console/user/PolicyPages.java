@@ -17,7 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Pages for managed policies, which can be attached to multiple users and groups. */
-record PolicyPages(Iam iam) {
+final class PolicyPages {
     static final String EXAMPLE = """
             {
               "Version": "2012-10-17",
@@ -31,6 +31,12 @@ record PolicyPages(Iam iam) {
             }
             """;
     private static final int CONFLICT = 409;
+
+    private final Iam iam;
+
+    PolicyPages(Iam iam) {
+        this.iam = iam;
+    }
 
     List<Page> all() {
         return List.of(

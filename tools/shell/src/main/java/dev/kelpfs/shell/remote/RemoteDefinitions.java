@@ -25,9 +25,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The remote storage and mount configuration under a filer's {@code /etc/remote}. */
-record RemoteDefinitions(FilerClient filer, InstantSource clock) {
+final class RemoteDefinitions {
     private static final EntryPath MAPPING = EntryPath.of(RemoteMounts.DIRECTORY, RemoteMounts.MAPPING);
     private static final int MODE = 0600;
+
+    private final FilerClient filer;
+    private final InstantSource clock;
+
+    RemoteDefinitions(FilerClient filer, InstantSource clock) {
+        this.filer = filer;
+        this.clock = clock;
+    }
 
     List<RemoteConf> storages() throws IOException {
         List<RemoteConf> storages = new ArrayList<>();
