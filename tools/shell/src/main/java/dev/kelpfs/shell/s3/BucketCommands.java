@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.files.Buckets;
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.entry.EntryMode;
@@ -43,7 +44,7 @@ public final class BucketCommands {
                         .runs(BucketCommands::create),
                 ShellCommand.named("s3.bucket.delete", "delete a bucket and all its objects")
                         .description(
-                                "Deletes a bucket and all its contents. Fails if any object is protected by Object Lock.\nOn a SeaweedFS filer, a bucket with Object Lock must be empty.")
+                                "Deletes a bucket and all its contents. Fails if any object is protected by Object Lock.")
                         .flags(NAME)
                         .runs(BucketCommands::delete),
                 ShellCommand.named("s3.bucket.owner", "show or set a bucket's owner")
@@ -138,12 +139,27 @@ public final class BucketCommands {
     private static void delete(CommandRun run) throws CommandException, IOException {
         Buckets buckets = Buckets.of(run.admin());
         Entry bucket = buckets.required(run.required("name"));
-        // A Kelp filer rejects the deletion of locked objects under the bucket's lock. A SeaweedFS filer would delete
-        // them.
-        boolean isUnprotected = bucket.containsExtended(Buckets.LOCK)
-                && !KelpVersion.isKelp(buckets.filer().configuration().getVersion());
-        buckets.filer().delete(buckets.directory(), bucket.getName(), !isUnprotected);
+        // A Kelp filer rejects the deletion of locked objects atomically. A SeaweedFS filer would delete them.
+        if (bucket.containsExtended(Buckets.LOCK)
+                && !KelpVersion.isKelp(buckets.filer().configuration().getVersion()))
+            requireUnlocked(run, buckets, bucket.getName());
+        buckets.filer().delete(buckets.directory(), bucket.getName(), true);
         run.out().println("deleted bucket " + bucket.getName());
+    }
+
+    private static void requireUnlocked(CommandRun run, Buckets buckets, String bucket)
+            throws CommandException, IOException {
+        long now = run.admin().clock().instant().getEpochSecond();
+        List<String> locked = new ArrayList<>(1);
+        new EntryWalk(buckets.filer()).below(buckets.path(bucket), (directory, entry) -> {
+            String until = Buckets.text(entry, "Seaweed-X-Amz-Retention-Until-Date");
+            boolean isRetained = until.matches("[0-9]{1,18}") && Long.parseLong(until) > now;
+            boolean isHeld = Buckets.text(entry, "Seaweed-X-Amz-Legal-Hold").equals("ON");
+            if (locked.isEmpty() && (isRetained || isHeld)) locked.add(EntryWalk.join(directory, entry.getName()));
+        });
+        if (!locked.isEmpty())
+            throw new CommandException(
+                    "cannot delete the bucket: " + locked.getFirst() + " is protected by Object Lock");
     }
 
     private static void owner(CommandRun run) throws CommandException, IOException {
