@@ -221,7 +221,9 @@ final class DataDirectory {
         VolumeFiles files = files(name);
         try {
             if (disk.exists(files.note())) VolumeRemoval.removeAll(disk, files);
-            if (disk.exists(files.compactedDat())) CompactionLeftovers.recover(disk, files);
+            if (disk.exists(files.compactedDat())
+                    || disk.exists(files.compactedIdx())
+                    || disk.exists(files.compactionCommit())) CompactionLeftovers.recover(disk, files);
         } catch (IOException e) {
             LOG.warn("failed to clean up a replica of erasure-coded volume {}: {}", name, e.getMessage());
         }

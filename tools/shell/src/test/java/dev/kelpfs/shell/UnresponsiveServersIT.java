@@ -52,6 +52,7 @@ class UnresponsiveServersIT {
             "cluster.status",
             "collection.delete",
             "collection.list",
+            "ec.auto",
             "ec.check.replication",
             "fs.mergeVolumes",
             "lock",

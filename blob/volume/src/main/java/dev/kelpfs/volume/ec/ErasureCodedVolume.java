@@ -72,16 +72,14 @@ public final class ErasureCodedVolume {
     public Lookup findNow(NeedleKey key) throws IOException {
         if (!journals.isDone(volume.id()) || volume.isSuperseded()) return new Lookup.WouldBlock();
         long entry = volume.findNow(key.bits());
-        return entry == EcVolume.WOULD_BLOCK
-                ? new Lookup.WouldBlock()
-                : lookup(key, entry, reads.source(volume, key.bits()));
+        return entry == EcVolume.WOULD_BLOCK ? new Lookup.WouldBlock() : lookup(key, entry);
     }
 
     /** Looks up a file; may block. Returns empty if it does not exist or was deleted. */
     public Optional<FoundNeedle> find(NeedleKey key) throws IOException {
         if (!journals.isDone(volume.id())) journals.await(volume);
         if (volume.isSuperseded()) throw new IOException("the local shards of volume " + volume.id() + " are stale");
-        return found(lookup(key, volume.find(key.bits()), reads.source(volume, key.bits())));
+        return found(lookup(key, volume.find(key.bits())));
     }
 
     /**
@@ -143,6 +141,10 @@ public final class ErasureCodedVolume {
 
     private static Optional<FoundNeedle> found(Lookup lookup) {
         return lookup instanceof Lookup.Found(var needle) ? Optional.of(needle) : Optional.empty();
+    }
+
+    private Lookup lookup(NeedleKey key, long entry) {
+        return lookup(key, entry, reads.source(volume, key.bits(), IndexEntry.bodyBytes(entry)));
     }
 
     private Lookup lookup(NeedleKey key, long entry, ShardSource source) {

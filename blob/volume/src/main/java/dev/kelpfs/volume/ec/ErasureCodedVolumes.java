@@ -52,7 +52,7 @@ public final class ErasureCodedVolumes {
         this.store = volumes.shards();
         this.local = new LocalCopies(store, volumes::volume);
         this.locations = locations;
-        this.reads = new ShardReads(calls, locations, self);
+        this.reads = new ShardReads(calls, locations, self, ticker);
         this.deletions = new EcDeletions(calls, locations, local, replicas, self);
         this.journals = new JournalSync(store, locations, replicas, files, self, ticker);
         this.decoding = new ReplicaDecoding(volumes, reads, local, ticker, scrubBytesPerSecond);

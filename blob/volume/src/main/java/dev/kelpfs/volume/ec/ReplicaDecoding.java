@@ -38,7 +38,7 @@ record ReplicaDecoding(Store store, ShardReads reads, LocalCopies local, Ticker 
         CompactDecoder decoder = store.shards()
                 .compactDecoder(
                         volume,
-                        reads.source(volume, 0),
+                        reads.source(volume, 0, 0),
                         new ByteRateLimiter(limit, ticker, Sleeper.sleeping(), isWanted));
         try (IncomingVolume incoming = reserve(volume)) {
             decoder.write(incoming.files(), ReplicaPlacement.parse(request.getMinReplication()));

@@ -1,7 +1,10 @@
 package dev.kelpfs.volume.ec;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import dev.kelpfs.core.Caches;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.ShardRatio;
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.storage.ec.EcVolume;
 import dev.kelpfs.storage.ec.ReedSolomon;
 import dev.kelpfs.storage.ec.ShardBits;
@@ -32,6 +35,18 @@ final class ShardReads {
 
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
+    /** Reads up to this length of a large record are of its header or its metadata. */
+    private static final int MAX_METADATA_BYTES = 256;
+
+    private static final long MIN_LARGE_RECORD_BYTES = 256 << 10;
+    private static final int MAX_CACHED_READS = 20_000;
+
+    /** Shards change only when they are repaired, so this bounds how long a corrupt read is repeated. */
+    private static final Duration CACHE_TTL = Duration.ofSeconds(10);
+
+    /** The metadata of large remote records, without which each range read would take three calls instead of one. */
+    private final Cache<ShardRange, byte[]> metadata;
+
     private final ShardCalls client;
     private final ShardLocations locations;
     private final Supplier<String> self;
@@ -41,7 +56,8 @@ final class ShardReads {
      *
      * @param self supplies the {@code host:port} under which the masters list this server
      */
-    ShardReads(ShardCalls client, ShardLocations locations, Supplier<String> self) {
+    ShardReads(ShardCalls client, ShardLocations locations, Supplier<String> self, Ticker ticker) {
+        this.metadata = Caches.expiring(MAX_CACHED_READS, CACHE_TTL, ticker);
         this.client = client;
         this.locations = locations;
         this.self = self;
@@ -51,8 +67,9 @@ final class ShardReads {
      * Returns a source for a volume's shards.
      *
      * @param keyBits the key of the file being read; 0 for none
+     * @param bodyBytes the length of that file's record body; 0 for none
      */
-    ShardSource source(EcVolume volume, long keyBits) {
+    ShardSource source(EcVolume volume, long keyBits, int bodyBytes) {
         return (shard, offset, target) -> {
             int start = target.position();
             try {
@@ -65,7 +82,16 @@ final class ShardReads {
                         e.getMessage());
                 target.position(start);
             }
-            target.put(fetch(volume, keyBits, shardRange(volume, shard, offset, target.remaining())));
+            ShardRange range = shardRange(volume, shard, offset, target.remaining());
+            boolean isCached = bodyBytes >= MIN_LARGE_RECORD_BYTES
+                    && range.bytes() <= MAX_METADATA_BYTES
+                    && range.encodeEpochNanos() != 0;
+            byte[] bytes = isCached ? metadata.getIfPresent(range) : null;
+            if (bytes == null) {
+                bytes = fetch(volume, keyBits, range);
+                if (isCached) metadata.put(range, bytes);
+            }
+            target.put(bytes);
         };
     }
 

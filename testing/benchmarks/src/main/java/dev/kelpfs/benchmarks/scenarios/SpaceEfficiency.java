@@ -27,11 +27,14 @@ final class SpaceEfficiency implements Scenario {
     private static final double GOAL_AFTER_DELETIONS = 1.3;
 
     private final int objects;
+    private final String assignment;
     private final Duration quiet;
     private final List<String> clusters;
 
     SpaceEfficiency(Options options) {
         objects = options.number("megabytes", 5_000, KEPT_ONE_IN, 1_000_000);
+        int volumes = options.number("volumes", 0, 0, 100);
+        assignment = volumes == 0 ? "" : "&writableVolumeCount=" + volumes;
         quiet = Duration.ofSeconds(options.number("quiet", 20, 1, 3600));
         clusters = options.only("three", "six");
     }
@@ -47,10 +50,11 @@ final class SpaceEfficiency implements Scenario {
             Endpoint master = Servers.master(
                     workspace, "", "-defaultReplication=" + replication, "-encodeQuietFor=" + quiet.toSeconds() + "s");
             List<Endpoint> volumes = Servers.volumes(workspace, master, servers);
-            new Servers.BlobStore(master, volumes.getFirst()).awaitWritable(workspace, "");
+            new Servers.BlobStore(master, volumes.getFirst()).awaitWritable(workspace, assignment);
             String[] ids = new String[objects];
             Run.inParallel(objects, i -> {
-                ids[i] = workspace.http().assign(master.address());
+                ids[i] =
+                        workspace.http().assign(master.address(), 1, assignment).getFirst();
                 workspace.http().put(volumes.get(i % servers).address(), ids[i], new Seed(i).bytes(OBJECT_BYTES));
             });
             run.record(name, Unit.RATIO, (double) settledBytes(workspace) / objects / OBJECT_BYTES)

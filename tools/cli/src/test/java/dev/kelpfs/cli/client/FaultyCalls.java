@@ -2,6 +2,7 @@ package dev.kelpfs.cli.client;
 
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.wire.kelp.EncodingsGrpc;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;
@@ -41,6 +42,7 @@ final class FaultyCalls implements AutoCloseable {
     private final Set<ServerAddress> deadServers = ConcurrentHashMap.newKeySet();
     private final RpcChannels channels = new RpcChannels(Channel::new);
     private volatile boolean clientIsDead;
+    private volatile boolean hasEncodings = true;
 
     /**
      * Creates a fault injector.
@@ -55,6 +57,12 @@ final class FaultyCalls implements AutoCloseable {
 
     RpcChannels channels() {
         return channels;
+    }
+
+    /** Makes the servers look like those of SeaweedFS, which lack Kelp's erasure coding service. */
+    FaultyCalls withoutEncodings() {
+        hasEncodings = false;
+        return this;
     }
 
     /** Returns the number of calls so far. */
@@ -92,6 +100,12 @@ final class FaultyCalls implements AutoCloseable {
 
         @Override
         public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
+            if (!hasEncodings && EncodingsGrpc.SERVICE_NAME.equals(method.getServiceName()))
+                return real().newCall(
+                                method.toBuilder()
+                                        .setFullMethodName("none.None/None")
+                                        .build(),
+                                options);
             int number = calls.incrementAndGet();
             if (clientIsDead || deadServers.contains(server)) return new FailedCall<>();
             if (number != at) return real().newCall(method, options);

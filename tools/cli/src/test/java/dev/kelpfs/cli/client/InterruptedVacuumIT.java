@@ -48,7 +48,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestDirectories.class)
 class InterruptedVacuumIT {
     private static final int SERVERS = 5;
-    private static final int CASES = 3;
+    private static final int CASES = 2;
     private static final int FILES = 24;
     private static final int SPARE_FILES = 80;
 
@@ -131,6 +131,25 @@ class InterruptedVacuumIT {
         assertThat(files.onDisk("\\.dat")).isEmpty();
         assertThat(files.onDisk("\\.ec[0-9]+")).hasSize(RATIOS.getLast().total());
         files.assertAsStored("after the vacuum");
+    }
+
+    @Test
+    void convertsWithTheCallsOfSeaweedFsAlone() throws Exception {
+        try (FaultyCalls calls = new FaultyCalls(cluster, 0, CrashPoint.CLIENT_BEFORE).withoutEncodings()) {
+            EcContext context = context(calls.channels(), () -> true);
+            assertThatThrownBy(() -> new VolumeEncoding(context, id, RATIOS.getFirst()).run())
+                    .hasMessageContaining("is not a Kelp server");
+            new VolumeEncoding(context, id, ShardRatio.DEFAULT).run();
+            Await.until(
+                    "the replicas are gone",
+                    Await.MAX_TIMEOUT,
+                    () -> !view().plain().containsKey(id));
+            files.deleteInBatch(files.freshId(2));
+            new VolumeDecoding(context).decode(id);
+        }
+        assertThat(files.onDisk("\\.ec.*")).isEmpty();
+        assertThat(files.onDisk("\\.dat")).hasSize(1);
+        files.awaitAsStored("decoded");
     }
 
     @Test

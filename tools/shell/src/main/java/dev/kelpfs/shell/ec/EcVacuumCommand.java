@@ -2,6 +2,7 @@ package dev.kelpfs.shell.ec;
 
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.ServerCallException;
+import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ShardUsage;
@@ -44,14 +45,19 @@ final class EcVacuumCommand {
         for (VolumeShards volume :
                 cluster.ecVolumes().values().stream().filter(selected).toList()) {
             Optional<ShardUsage> usage = cluster.usage(volume.id());
-            if (usage.isEmpty()) problems.add("no Kelp server reported the garbage of " + volume);
+            if (usage.isEmpty())
+                problems.add("the garbage of " + volume + " is unknown; its servers "
+                        + volume.shards().keySet().stream()
+                                .map(ServerAddress::http)
+                                .sorted()
+                                .toList() + " did not respond or do not run Kelp");
             if (usage.isEmpty() || usage.get().garbageRatio() < threshold) continue;
             run.out()
                     .println(volume + ": " + usage.get().garbageBytes() + " of "
                             + usage.get().dataBytes() + " bytes are garbage");
             due.add(volume);
         }
-        if (due.isEmpty()) run.out().println("no erasure-coded volume has that much garbage");
+        if (due.isEmpty() && problems.isEmpty()) run.out().println("no erasure-coded volume has that much garbage");
         VolumeRecoding recoding = new VolumeRecoding(EcCommands.context(run));
         // The shell does not know which servers are down, so it assumes that they have shards.
         if (apply)
