@@ -24,6 +24,7 @@ import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.filesystem.local.LocalFileTree;
 import dev.kelpfs.filesystem.object.DefaultRetention;
+import dev.kelpfs.filesystem.object.FolderEntry;
 import dev.kelpfs.filesystem.object.ObjectLock;
 import dev.kelpfs.filesystem.object.Retention;
 import dev.kelpfs.filesystem.object.StoredObject;
@@ -346,13 +347,64 @@ class BucketFilesIT {
         assertNoPlaintext(file.uploaded());
         file.commit(path, false);
         file.append(buffer(SECRET));
-        file.commit(path, false);
+        file.commit(path, true);
+        file.commit(path, true);
         assertNoPlaintext(file.stored());
         file.finish(path);
 
         assertThat(read(files, path)).isEqualTo(SECRET.repeat(3));
         assertThat(EntryContent.isEncryptedByGateway(stored.find(path).orElseThrow()))
                 .isTrue();
+    }
+
+    /** A mount renames over an open file, and exchanges two files, with such a transaction. */
+    @ParameterizedTest
+    @EnumSource
+    void aTransactionCannotMoveDataAcrossABucketBoundary(Side side) throws IOException {
+        FileTree files = files(side);
+        EntryPath version = in(Kind.VERSIONED).child("f");
+        EntryPath outside = EntryPath.parse("/outside-" + side);
+        put(files, version, "version");
+        put(files, outside, "plain");
+
+        for (List<EntryPath> move : List.of(
+                List.of(version, outside), List.of(outside, in(Kind.ENCRYPTED).child("f")))) {
+            assertRejected(
+                    Reason.CROSS_BUCKET,
+                    () -> files.change(move, changes -> {
+                        Entry file = changes.require(move.getFirst());
+                        changes.deleteKeepingData(move.getFirst());
+                        changes.put(move.getLast(), file);
+                        return true;
+                    }));
+        }
+        assertThat(history(version)).containsExactly("version");
+    }
+
+    @Test
+    void renamingDirectoriesLosesNoObjectWithADirectorysName() throws IOException {
+        EntryPath home = in(Kind.VERSIONED);
+        EntryPath target = home.child("t");
+        WholeFiles.write(
+                stored,
+                target,
+                new ByteArrayInputStream(new byte[3]),
+                WriteSpec.of("", 3),
+                _ -> blank(0640).putExtended("X-Amz-Meta-Kept", text("yes")));
+        put(stored, target.child("x"), "x");
+        remote.delete(target.child("x"));
+        put(remote, home.child("s").child("f"), "f");
+
+        remote.rename(home.child("s"), target, true);
+
+        assertThat(FolderEntry.of(stored.find(target).orElseThrow())
+                        .object()
+                        .orElseThrow()
+                        .getExtendedMap())
+                .containsKey("X-Amz-Meta-Kept");
+        assertRejected(
+                Reason.NOT_PERMITTED, () -> remote.rename(home, home.parent().child("elsewhere"), false));
+        assertThat(read(remote, target.child("f"))).isEqualTo("f");
     }
 
     @Test

@@ -388,7 +388,9 @@ class VersionsIT {
         for (String above : List.of("/buckets/locked/s.versions", "/buckets/locked", "/buckets")) {
             RawHttpClient.RawResponse response =
                     RawHttpClient.send(cluster.filer(), "DELETE", above + "?recursive=true", Map.of(), new byte[0]);
-            assertThat(response.status()).as(above + ": " + response.text()).isEqualTo(409);
+            assertThat(response.status())
+                    .as(above + ": " + response.text())
+                    .isEqualTo(above.endsWith(".versions") ? 403 : 409);
         }
         client.putObjectLegalHold(request -> request.bucket("locked")
                 .key("k")

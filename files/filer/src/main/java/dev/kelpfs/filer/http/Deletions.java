@@ -45,6 +45,7 @@ final class Deletions {
             return Response.of(204);
         } catch (NamespaceException e) {
             if (e.reason() != NamespaceException.Reason.NOT_EMPTY) throw FilerErrors.of(e);
+            if (options.recursive()) throw new HttpException(409, String.valueOf(e.getMessage()));
             throw new HttpException(500, e.getMessage() + "; use ?recursive=true to delete it with its contents");
         }
     }

@@ -11,6 +11,7 @@ import dev.kelpfs.filesystem.object.ObjectVersions;
 import dev.kelpfs.filesystem.object.PlainObjects;
 import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.filesystem.quota.BucketUsage;
+import dev.kelpfs.namespace.BucketPaths;
 import dev.kelpfs.namespace.Changes;
 import dev.kelpfs.namespace.DeleteOptions;
 import dev.kelpfs.namespace.EntryEdit;
@@ -79,7 +80,7 @@ final class BucketChanges implements Changes {
         this.versions = new ObjectVersions(lookup, parts.random());
         this.copies = copies;
         this.mayAbort = mayAbort;
-        this.found = new FoundFiles(parts.manifests());
+        this.found = new FoundFiles(parts.manifests(), parts.buckets());
     }
 
     /** Returns the view at a path. The bucket cannot change while anything in it is locked. */
@@ -149,6 +150,8 @@ final class BucketChanges implements Changes {
         Optional<Entry> current = find(path);
         options.precondition().check(current);
         Entry entry = edit.apply(current);
+        Optional<EntryPath> source = found.inOtherBucket(path, entry);
+        if (source.isPresent()) throw BucketPaths.crossing(source.get(), path);
         boolean isDirectory = EntryMode.isDirectory(entry);
         if (current.isPresent() && EntryMode.isDirectory(current.get()) != isDirectory)
             throw new NamespaceException(isDirectory ? Reason.IS_FILE : Reason.IS_DIRECTORY, path);

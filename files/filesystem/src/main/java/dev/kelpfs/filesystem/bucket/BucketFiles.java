@@ -36,6 +36,7 @@ import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import dev.kelpfs.wire.kelp.KeyRange;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -337,7 +338,7 @@ public final class BucketFiles implements EntryTree {
                 } catch (BucketChanges.Unprepared e) {
                     for (BucketRules each : e.uncounted)
                         parts.usage.require(each.bucket(), each.settings().getQuota(), 0);
-                    if (e.uncounted.isEmpty()) copies.makeOrdered();
+                    if (e.uncounted.isEmpty() && !tryCopy(copies)) aborts = MAX_ABORTS;
                 }
             }
         } catch (ObjectException e) {
@@ -348,6 +349,18 @@ public final class BucketFiles implements EntryTree {
             throw e;
         } finally {
             copies.discardUnused();
+        }
+    }
+
+    /** Returns false if a copy failed, perhaps because its source was replaced. The next one is made under the locks. */
+    private static boolean tryCopy(ContentCopies copies) throws InterruptedIOException {
+        try {
+            copies.makeOrdered();
+            return true;
+        } catch (InterruptedIOException e) {
+            throw e;
+        } catch (IOException e) {
+            return false;
         }
     }
 

@@ -41,7 +41,8 @@ record Directories(ObjectView view, StoredEntries stored) {
                     .build();
             stored.deleteKeepingData(path);
             stored.put(path, new FolderEntry(directory, Optional.of(object), Optional.empty()).toEntry());
-        } else if (DeletedDirectory.isDeleted(current.get())) {
+        } else if (DeletedDirectory.isDeleted(current.get())
+                || FolderEntry.of(directory).isPlain()) {
             FolderEntry old = FolderEntry.of(current.get());
             stored.put(path, new FolderEntry(directory, old.object(), old.marker()).toEntry());
         } else {

@@ -8,6 +8,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.filesystem.object.VersionFolder;
 import dev.kelpfs.filesystem.quota.BucketUsage;
+import dev.kelpfs.namespace.BucketPaths;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import java.io.IOException;
@@ -19,11 +20,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The files that a transaction has read, whose data it may include in what it writes. Not thread-safe. */
 final class FoundFiles {
     private final ChunkManifests manifests;
+    private final BucketPaths buckets;
+    private final Set<Optional<String>> usedBuckets = new HashSet<>();
     private final Map<EntryPath, Entry> files = new HashMap<>();
     private final Set<EntryPath> released = new HashSet<>();
     /** The paths of the files that hold each chunk. Filled on demand, because manifests are on volume servers. */
@@ -31,12 +35,14 @@ final class FoundFiles {
 
     private final List<EntryPath> unindexed = new ArrayList<>();
 
-    FoundFiles(ChunkManifests manifests) {
+    FoundFiles(ChunkManifests manifests, BucketPaths buckets) {
+        this.buckets = buckets;
         this.manifests = manifests;
     }
 
     /** Records a file as it was before the transaction. */
     void add(EntryPath path, Entry file) {
+        usedBuckets.add(buckets.of(path));
         if (!EntryMode.isDirectory(file) && files.putIfAbsent(path, file) == null) unindexed.add(path);
     }
 
@@ -93,6 +99,29 @@ final class FoundFiles {
                         && isSameContent(other.getValue(), file))
                 .map(Map.Entry::getKey)
                 .findFirst();
+    }
+
+    /**
+     * Returns the file across a bucket boundary that a new entry is, or takes data from. Data may only enter a bucket as a new file, as that of a resumable upload does.
+     */
+    Optional<EntryPath> inOtherBucket(EntryPath path, Entry file) {
+        Optional<String> bucket = buckets.of(path);
+        if (usedBuckets.stream().allMatch(bucket::equals)) return Optional.empty();
+        Set<Optional<FileId>> ids =
+                file.getChunksList().stream().map(ChunkIds::of).collect(Collectors.toSet());
+        for (Map.Entry<EntryPath, Entry> other : files.entrySet()) {
+            Optional<String> source = buckets.of(other.getKey());
+            if (source.equals(bucket)) continue;
+            boolean isMoved = other.getValue().getAttributes().getInode()
+                            == file.getAttributes().getInode()
+                    && isSameContent(other.getValue(), file);
+            boolean takesData = source.isPresent()
+                    && other.getValue().getChunksList().stream()
+                            .map(ChunkIds::of)
+                            .anyMatch(ids::contains);
+            if (isMoved || takesData) return Optional.of(other.getKey());
+        }
+        return Optional.empty();
     }
 
     boolean hasTtl(int seconds) {

@@ -91,7 +91,7 @@ public record Modifications(BucketFiles namespace, ManifestWriter manifestWriter
                         new Draft(request.getDraft(), request.getStaysOpen())));
         manifestWriter.written(path, written.entry());
         if (request.getDurable() && written.event().isEmpty())
-            return namespace.change(List.of(path), changes -> syncUnchanged(changes, path));
+            namespace.change(List.of(path), changes -> syncUnchanged(changes, path));
         return written.entry();
     }
 

@@ -88,6 +88,12 @@ final class VersionedMove {
         if (!EntryMode.isDirectory(entry)) return;
         for (Entry child : changes.inside(path).children(path, NameRange.ALL, MAX_ENTRIES)) {
             EntryPath below = path.child(child.getName());
+            ObjectView view = changes.view(below);
+            if (EntryMode.isDirectory(child)
+                    && view.latest(view.rules().location(below)).isPresent())
+                throw new NamespaceException(
+                        Reason.NOT_PERMITTED,
+                        below + " is both an object and a directory; move the object through S3 first");
             collect(below, changes.find(below).orElse(child));
         }
     }

@@ -156,7 +156,7 @@ public final class ExchangeReplay {
         checkBody(expected, response, context);
         if (expected.has("json")) JsonExpectation.check(expected.get("json"), JsonParser.parseString(text), context);
         if (step.has("save"))
-            save(step, text.startsWith("{") ? JsonParser.parseString(text) : new JsonObject(), response.headers());
+            save(step, text.startsWith("{") ? JsonParser.parseString(text) : elements(text), response.headers());
     }
 
     private static void checkBody(JsonObject expected, RawResponse response, String context) {
@@ -229,6 +229,16 @@ public final class ExchangeReplay {
                                     path.substring("header:".length()).toLowerCase(Locale.ROOT), "")
                             : pick(json, path));
         });
+    }
+
+    /** Returns the text of an XML document's leaf elements by name. */
+    private static JsonObject elements(String xml) {
+        JsonObject elements = new JsonObject();
+        Pattern.compile("<(\\w+)>([^<]*)</")
+                .matcher(xml)
+                .results()
+                .forEach(element -> elements.addProperty(element.group(1), element.group(2)));
+        return elements;
     }
 
     private static String pick(JsonElement json, String path) {
