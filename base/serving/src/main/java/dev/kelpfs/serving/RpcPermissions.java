@@ -146,6 +146,7 @@ enum RpcPermissions {
               Digests
               Checksums always
               ChangeRecord always record
+              Drain always
               Corruption
             kelp_pb.Encodings
               List always

@@ -34,6 +34,7 @@ import dev.kelpfs.master.repair.AutoRepair;
 import dev.kelpfs.master.repair.CollisionReports;
 import dev.kelpfs.master.repair.ErasureCodedCluster;
 import dev.kelpfs.master.repair.NetworkLoss;
+import dev.kelpfs.master.repair.Rebalancer;
 import dev.kelpfs.master.repair.RepairControl;
 import dev.kelpfs.master.repair.ShardRepair;
 import dev.kelpfs.master.rpc.HeartbeatStreams;
@@ -103,6 +104,7 @@ final class ClusterController implements AutoCloseable {
     final CollisionReports collisions;
     private final AutoRepair autoRepair;
     final ShardRepair shardRepair;
+    private final Rebalancer rebalancer;
     private final ShardRatios shardRatios;
     private final AutoVacuum autoVacuum;
     private final ProactiveGrowth proactiveGrowth;
@@ -297,6 +299,19 @@ final class ClusterController implements AutoCloseable {
                 ticker,
                 channels,
                 random);
+        this.rebalancer = new Rebalancer(
+                config.get(MasterConfig.REBALANCE),
+                config.get(MasterConfig.REPAIR),
+                new Rebalancer.Cluster(
+                        () -> leadership.isLeader() && leadership.down().isEmpty(),
+                        topology::hasAllReplicas,
+                        () -> topology.describe(VolumeFilter.ALL),
+                        shardRatios),
+                repairControl,
+                locks,
+                channels,
+                random,
+                ticker);
         this.heartbeats = new HeartbeatStreams(
                 leadership,
                 topology,
@@ -341,6 +356,7 @@ final class ClusterController implements AutoCloseable {
         autoVacuum.start();
         autoRepair.start();
         shardRepair.start();
+        rebalancer.start();
         proactiveGrowth.start();
     }
 
@@ -414,6 +430,7 @@ final class ClusterController implements AutoCloseable {
         autoVacuum.close();
         autoRepair.close();
         shardRepair.close();
+        rebalancer.close();
         proactiveGrowth.close();
         registryUpdater.close();
     }

@@ -19,6 +19,7 @@ import dev.kelpfs.flags.SettingTable;
 import dev.kelpfs.flags.Settings;
 import dev.kelpfs.master.growth.GrowthSettings;
 import dev.kelpfs.master.repair.EncodingSettings;
+import dev.kelpfs.master.repair.RebalanceSettings;
 import dev.kelpfs.master.repair.RepairSettings;
 import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.serving.ServerConfig;
@@ -109,6 +110,16 @@ public final class MasterConfig extends ServerConfig<MasterConfig> {
                     "how long a volume server can be down before the master re-replicates its volumes;"
                             + " 0 disables this"),
             Flag.integer("repairMBps", 0, "rate limit per repair copy in MiB/s; 0 uses the volume server's limit"));
+
+    public static final Setting<RebalanceSettings> REBALANCE = TABLE.of(
+            source -> new RebalanceSettings(
+                    (long) source.integer("rebalanceMBps", 0, MAX_COUNT) << 20,
+                    (long) source.integer("rebalanceMinMB", 1, Integer.MAX_VALUE) << 20),
+            Flag.integer(
+                    "rebalanceMBps",
+                    50,
+                    "rate at which data moves to servers with less than their share; 0 disables this"),
+            Flag.integer("rebalanceMinMB", 1024, "smallest imbalance for which data is moved"));
 
     public static final Setting<EncodingSettings> ENCODING = TABLE.of(
             source -> new EncodingSettings(

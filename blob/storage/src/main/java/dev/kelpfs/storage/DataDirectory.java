@@ -51,6 +51,9 @@ import org.slf4j.LoggerFactory;
 final class DataDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
     static final String UUID_FILE = "vol_dir.uuid";
+    /** While this file exists, the directory takes no new volumes or shards. */
+    private static final String DRAINING_FILE = ".kelp-draining";
+
     private static final int MAX_UUID_BYTES = 4096;
     /** After a write fails for lack of space, 1/100 of the disk must be freed before writes resume. */
     private static final int FULL_RECOVERY_DIVISOR = 100;
@@ -72,6 +75,7 @@ final class DataDirectory {
             new ConcurrentSkipListMap<>(Comparator.comparing(VolumeName::toString));
     private volatile DiskSpace space;
     private volatile boolean low;
+    private volatile boolean draining;
     /**
      * Free space threshold set after an out-of-space write. The disk counts as low until its free space reaches this
      * value.
@@ -101,6 +105,7 @@ final class DataDirectory {
         this.uuid = uuid;
         this.threads = threads;
         this.space = space;
+        this.draining = disk.exists(options.path().resolve(DRAINING_FILE));
         // Index hash seeds must be unpredictable to clients. Derive them from one secure value, because a secure draw
         // per volume would slow down startup.
         Random seeds = new Random(environment.random().nextLong());
@@ -458,6 +463,19 @@ final class DataDirectory {
                 " has " + now.freeBytes() + " bytes free and must keep at least " + options.minFreeSpace() + " free");
     }
 
+    private boolean isClosedToNewVolumes() {
+        return low || draining || failure().isPresent();
+    }
+
+    /** See {@link Store#setDraining}. */
+    void setDraining(boolean value) throws IOException {
+        Path marker = options.path().resolve(DRAINING_FILE);
+        if (value) disk.open(marker, Open.CREATE).close();
+        else disk.delete(marker);
+        disk.syncDirectory(options.path());
+        draining = value;
+    }
+
     boolean isLow() {
         return low;
     }
@@ -465,7 +483,7 @@ final class DataDirectory {
     /** Returns the current volume limit of this directory, based on the configured maximum or the free space. */
     int effectiveMaxVolumes(long sizeLimitBytes, boolean preallocating) {
         int mounted = volumes.size();
-        if (low || failure().isPresent()) return mounted;
+        if (isClosedToNewVolumes()) return mounted;
         if (options.maxVolumes() > 0) return options.maxVolumes();
         long reserved = 0;
         if (!preallocating) {
@@ -493,7 +511,7 @@ final class DataDirectory {
      *     the maximum is derived from free space
      */
     DirectoryReport report(long sizeLimitBytes, boolean preallocating, int unreported, int shardSlots) {
-        int measured = low || failure().isPresent() || options.maxVolumes() == 0 ? shardSlots : 0;
+        int measured = isClosedToNewVolumes() || options.maxVolumes() == 0 ? shardSlots : 0;
         return new DirectoryReport(
                 diskId,
                 options.path(),

@@ -449,6 +449,11 @@ public final class Store implements AutoCloseable {
         for (DataDirectory directory : directories) directory.onSpaceChange(action);
     }
 
+    /** Durably sets whether the directories offer no free slots. */
+    public synchronized void setDraining(boolean draining) throws IOException {
+        for (DataDirectory directory : directories) directory.setDraining(draining);
+    }
+
     /** Checks the free space of every directory. Call once a minute. */
     public void checkSpace() {
         for (DataDirectory directory : directories) directory.checkSpace();

@@ -179,7 +179,11 @@ final class VolumeServerParts {
         server.grpc(administration(state, staged, shards));
         server.grpc(withInterceptors(new EncodingService(store.shards(), shards), state));
         server.grpc(new ReplicaService(
-                store, this::corruption, environment.ticker(), config.get(VolumeServerConfig.SCRUB_BYTES_PER_SECOND)));
+                store,
+                this::corruption,
+                master::volumesChanged,
+                environment.ticker(),
+                config.get(VolumeServerConfig.SCRUB_BYTES_PER_SECOND)));
         FileServices services = fileServices();
         FileRoutes files = new FileRoutes(services, master::self, config.get(VolumeServerConfig.READ_MODE));
         server.offer(InProcessFiles.class, files.inProcess());

@@ -37,6 +37,7 @@ public final class RepairControl {
     private final InstantSource clock;
     final RepairList replicas;
     final RepairList shards;
+    final RepairList moves;
 
     public RepairControl(StateLog log, RepairSettings settings, Ticker ticker, InstantSource clock) {
         this.log = log;
@@ -47,12 +48,16 @@ public final class RepairControl {
                 : "disabled by -repairAfter=0 on the masters";
         this.replicas = new RepairList("Replicated volumes", initialPauseReason, ticker, clock);
         this.shards = new RepairList("Erasure-coded volumes", initialPauseReason, ticker, clock);
+        this.moves = new RepairList("Rebalancing", "", ticker, clock);
     }
 
-    /** Returns the running, queued and finished repairs, first for replicas and then for shards. */
+    /** Returns the running, queued and finished repairs, first for replicas, then for shards, and then any rebalancing. */
     public List<AutomaticRepair> status() {
         RepairOverrides overrides = overrides();
-        return Stream.of(replicas, shards).map(list -> list.status(overrides)).toList();
+        return Stream.concat(
+                        Stream.of(replicas, shards).map(list -> list.status(overrides)),
+                        Stream.of(moves.status(overrides)).filter(status -> status.getRepairsCount() > 0))
+                .toList();
     }
 
     RepairOverrides overrides() {
@@ -106,7 +111,7 @@ public final class RepairControl {
             return "no change: " + overrides().pauseReason().get();
         String name = by.isBlank() ? "an operator" : by.substring(0, Math.min(by.length(), MAX_NAME_LENGTH));
         commit(overrides -> overrides.paused(clock.instant().getEpochSecond(), name));
-        int running = replicas.countRunning() + shards.countRunning();
+        int running = replicas.countRunning() + shards.countRunning() + moves.countRunning();
         return "repairs paused until you run cluster.repairs -resume; "
                 + (running == 0
                         ? "none are running"
@@ -170,7 +175,7 @@ public final class RepairControl {
             throw new IOException(
                     "postponement must be between one second and seven days, got " + seconds + " seconds");
         }
-        RepairList list = Stream.of(replicas, shards)
+        RepairList list = Stream.of(replicas, shards, moves)
                 .filter(each -> each.isRunning(volume) || each.isWaiting(volume))
                 .findFirst()
                 .orElseThrow(() -> new IOException(

@@ -78,6 +78,40 @@ public final class ShardBalance {
         return balance.steps.values().stream().filter(plan -> !plan.isEmpty()).toList();
     }
 
+    /**
+     * The plan for emptying a server.
+     *
+     * @param stuck one message for each volume whose shards have to stay
+     */
+    public record Drain(List<Steps> steps, List<String> stuck) {}
+
+    /**
+     * Plans to move all shards off a server.
+     *
+     * @param lowersTolerance whether to move shards even if their volume then tolerates fewer failures
+     */
+    public static Drain drain(ClusterView cluster, StorageServer leaving, boolean lowersTolerance) {
+        ShardBalance balance = new ShardBalance(cluster.withoutTargets(Set.of(leaving.address())));
+        List<Steps> possible = new ArrayList<>();
+        List<String> stuck = new ArrayList<>();
+        for (VolumeShards volume : cluster.ecVolumes().values()) {
+            if (volume.on(leaving.address()) == 0) continue;
+            balance.spread(volume);
+            VolumeShards moved = Objects.requireNonNull(balance.after.get(volume));
+            FaultTolerance tolerance = FaultTolerance.ofShards(moved, cluster.servers());
+            if (moved.on(leaving.address()) != 0) {
+                stuck.add("the shards of " + volume + " cannot leave " + leaving
+                        + ": the other servers have no space for them");
+            } else if (lowersTolerance || tolerance.covers(FaultTolerance.ofShards(volume, cluster.servers()))) {
+                possible.add(Objects.requireNonNull(balance.steps.get(volume)));
+            } else {
+                stuck.add("the shards of " + volume + " cannot leave " + leaving + ": it would tolerate the loss of "
+                        + tolerance + "; add a server, run ec.decode, or use -force");
+            }
+        }
+        return new Drain(possible, stuck);
+    }
+
     private void spread(VolumeShards volume) {
         Map<ServerAddress, Integer> surplus = surplus(volume);
         VolumeShards deduplicated = volume;

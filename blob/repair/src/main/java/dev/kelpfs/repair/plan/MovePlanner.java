@@ -177,7 +177,8 @@ public final class MovePlanner {
                 .best(
                         candidate.volume.placement(),
                         candidate.others(),
-                        server -> !candidate.volume.isOn(server) && isEligible.test(server));
+                        server -> isEligible.test(server)
+                                && PlacementFit.allowsMove(candidate.volume, candidate.replica, server));
     }
 
     private DiskLoads loads(DiskType type) {

@@ -1,8 +1,10 @@
 package dev.kelpfs.repair.plan;
 
 import dev.kelpfs.core.ReplicaPlacement;
+import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.ServerPlace;
 import dev.kelpfs.repair.cluster.StorageServer;
+import dev.kelpfs.repair.cluster.VolumeReplica;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -34,6 +36,21 @@ public final class PlacementFit {
                         ServerPlace::dataCenter, Collectors.mapping(server -> server, Collectors.toList())));
         if (centers.size() > placement.otherDataCenters() + 1) return false;
         return centers.keySet().stream().anyMatch(main -> fits(placement, centers, main));
+    }
+
+    /**
+     * Returns whether a replica may move to a server: the placement must hold, and the volume must not end up on fewer
+     * machines, since the servers of one machine fail together.
+     */
+    static boolean allowsMove(ReplicatedVolume volume, VolumeReplica replica, StorageServer target) {
+        List<StorageServer> after = volume.replicas().stream()
+                .map(each -> each == replica ? target : each.server())
+                .toList();
+        return !volume.isOn(target) && fits(volume.placement(), after) && hosts(after) >= hosts(volume.servers());
+    }
+
+    private static long hosts(List<StorageServer> servers) {
+        return servers.stream().map(StorageServer::host).distinct().count();
     }
 
     /**

@@ -74,6 +74,13 @@ public record TierMovePlanner(DiskType from, DiskType to, String fromDataCenter,
             Optional<StorageServer> target = disks.targets
                     .best(volume.placement(), placed, isEligible.and(source.server()::equals))
                     .or(() -> disks.targets.best(
+                            volume.placement(),
+                            placed,
+                            isEligible
+                                    .and(server -> !volume.isOn(server))
+                                    .and(server -> placed.stream()
+                                            .noneMatch(other -> other.host().equals(server.host())))))
+                    .or(() -> disks.targets.best(
                             volume.placement(), placed, isEligible.and(server -> !volume.isOn(server))));
             if (target.isEmpty()) {
                 return new VolumeStep.Stuck(

@@ -77,7 +77,7 @@ public final class StepRunner {
      *
      * @param cancellation cancels the copy, which fails the step unless the copy had already completed
      */
-    String run(VolumeStep step, BooleanSupplier mayContinue, LongConsumer progress, Cancellation cancellation)
+    public String run(VolumeStep step, BooleanSupplier mayContinue, LongConsumer progress, Cancellation cancellation)
             throws StepFailedException {
         return switch (step) {
             case VolumeStep.Add add -> add(add, progress, cancellation);

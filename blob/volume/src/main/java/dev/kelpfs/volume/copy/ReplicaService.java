@@ -27,6 +27,8 @@ import dev.kelpfs.wire.kelp.ChecksumsRequest;
 import dev.kelpfs.wire.kelp.ChecksumsResponse;
 import dev.kelpfs.wire.kelp.CorruptionRequest;
 import dev.kelpfs.wire.kelp.CorruptionResponse;
+import dev.kelpfs.wire.kelp.DrainRequest;
+import dev.kelpfs.wire.kelp.DrainResponse;
 import dev.kelpfs.wire.kelp.RecordChange;
 import dev.kelpfs.wire.kelp.RecordChangeResult;
 import dev.kelpfs.wire.kelp.VolumeDigestMessage;
@@ -56,6 +58,7 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
 
     private final Store store;
     private final Supplier<CorruptionResponse> corruptRecords;
+    private final Runnable slotsChanged;
     private final Ticker ticker;
     private final long bytesPerSecond;
     private final LongTaskThreads threads = new LongTaskThreads("checksum comparisons are", MAX_CONCURRENT);
@@ -64,10 +67,16 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
      * Creates the service.
      *
      * @param corruptRecords lists the records that could not be repaired; may block
+     * @param slotsChanged reports the free slots to the master
      * @param bytesPerSecond the rate limit for reading checksums; 0 for none
      */
     public ReplicaService(
-            Store store, Supplier<CorruptionResponse> corruptRecords, Ticker ticker, long bytesPerSecond) {
+            Store store,
+            Supplier<CorruptionResponse> corruptRecords,
+            Runnable slotsChanged,
+            Ticker ticker,
+            long bytesPerSecond) {
+        this.slotsChanged = slotsChanged;
         this.store = store;
         this.corruptRecords = corruptRecords;
         this.ticker = ticker;
@@ -103,6 +112,15 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
     @Override
     public void corruption(CorruptionRequest request, StreamObserver<CorruptionResponse> out) {
         respond(out, corruptRecords::get);
+    }
+
+    @Override
+    public void drain(DrainRequest request, StreamObserver<DrainResponse> out) {
+        respond(out, () -> {
+            store.setDraining(request.getDraining());
+            slotsChanged.run();
+            return DrainResponse.getDefaultInstance();
+        });
     }
 
     private void complete(Volume volume) throws IOException {

@@ -8,6 +8,7 @@ import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.EcContext;
+import dev.kelpfs.repair.step.Cancellation;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.KnownCollections;
@@ -97,13 +98,20 @@ public final class EcCommands {
     }
 
     static EcContext context(CommandRun run) {
+        return context(run, 0);
+    }
+
+    /** Returns the context for a command whose shard copies have a rate limit; 0 uses the receiving server's limit. */
+    public static EcContext context(CommandRun run, long bytesPerSecond) {
         return new EcContext(
                 run.admin().channels(),
                 run.admin().random(),
                 () -> cluster(run),
                 run::holdsLock,
                 run.admin().ticker(),
-                run::message);
+                run::message,
+                bytesPerSecond,
+                new Cancellation());
     }
 
     private static ClusterView cluster(CommandRun run) throws StepFailedException {

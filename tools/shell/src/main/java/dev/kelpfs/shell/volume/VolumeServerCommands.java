@@ -5,6 +5,7 @@ import dev.kelpfs.admin.MasterRpc;
 import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.volume.ClusterLookup;
 import dev.kelpfs.admin.volume.PlannedSteps;
+import dev.kelpfs.admin.volume.ServerDrain;
 import dev.kelpfs.admin.volume.Volumes;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.repair.cluster.ClusterView;
@@ -13,6 +14,7 @@ import dev.kelpfs.repair.plan.MovePlanner;
 import dev.kelpfs.repair.step.PlanRunner;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
+import dev.kelpfs.shell.ec.EcCommands;
 import dev.kelpfs.wire.volume.VolumeServerLeaveRequest;
 import java.util.List;
 import java.util.Optional;
@@ -23,11 +25,29 @@ public final class VolumeServerCommands {
 
     public static List<ShellCommand> all() {
         return List.of(
+                ShellCommand.named("volumeServer.drain", "empty a server and keep new data away from it")
+                        .description("""
+                With -apply, stops placing new data on the server, also after it restarts, and moves all its volumes and shards
+                to other servers. Reports what cannot be moved. Run it again to continue an interrupted drain.
+                Example: volumeServer.drain -node=10.0.0.7:8080 -apply""")
+                        .flags(
+                                Flag.text("node", "", "volume server, host:port"),
+                                Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
+                                Flag.toggle(
+                                        "force",
+                                        false,
+                                        "move shards even if their volume then tolerates fewer failures"),
+                                Flag.toggle("undo", false, "let the server receive data again"),
+                                Flag.integer(
+                                        "ioBytePerSecond",
+                                        0,
+                                        "rate limit per copy in bytes per second; 0 uses the target's limit"))
+                        .runs(VolumeServerCommands::drain),
                 ShellCommand.named("volumeServer.evacuate", "move all volumes off a server")
                         .description("""
                 Plans moves for all volumes on a server; with -apply, executes them. Volumes that cannot be placed are reported
-                at the end and do not stop the others. EC shards are not moved; use ec.balance for those. Afterwards, run
-                volumeServer.leave and stop the server.
+                at the end and do not stop the others. EC shards are not moved, and the server can receive data again;
+                to decommission it, use volumeServer.drain.
                 Example: volumeServer.evacuate -node=10.0.0.7:8080 -apply""")
                         .flags(
                                 Flag.text("node", "", "volume server, host:port"),
@@ -39,7 +59,7 @@ public final class VolumeServerCommands {
                 ShellCommand.named("volumeServer.leave", "deregister a volume server from the cluster")
                         .description("""
                 The server stops sending heartbeats, so the master no longer routes clients to it. It keeps serving until it is
-                stopped; it rejoins only after a restart. Run volumeServer.evacuate first.
+                stopped; it rejoins only after a restart. Run volumeServer.drain first.
                 Example: volumeServer.leave -node=10.0.0.7:8080 -apply""")
                         .flags(
                                 Flag.text("node", "", "volume server, host:port"),
@@ -58,6 +78,22 @@ public final class VolumeServerCommands {
                                         "enter maintenance mode, rejecting volume management operations"),
                                 Flag.toggle("maintenanceOff", false, "exit maintenance mode"))
                         .runs(VolumeServerCommands::state));
+    }
+
+    private static void drain(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
+        String node = run.required("node");
+        ServerDrain drain = new ServerDrain(run.admin(), run, node, run.flags().isOn("force"));
+        if (run.flags().isOn("undo")) {
+            drain.setDraining(false);
+            run.out().println(node + " can receive data again");
+        } else if (run.flags().isOn("apply")) {
+            long bytesPerSecond = Math.max(0, run.flags().integer("ioBytePerSecond"));
+            drain.run(EcCommands.context(run, bytesPerSecond), bytesPerSecond);
+            run.out().println(node + " is empty; stop it, then run cluster.forget -node=" + node);
+        } else {
+            drain.plan().forEach(run.out()::println);
+            run.out().println("dry run: no changes made; use -apply to drain the server");
+        }
     }
 
     private static void evacuate(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
