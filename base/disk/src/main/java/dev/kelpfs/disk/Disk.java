@@ -43,6 +43,11 @@ public interface Disk {
         return exists(path) ? Optional.of(path) : Optional.empty();
     }
 
+    /** Returns a key that is equal for paths on the same file system, or empty if that is unknown. */
+    default Optional<Object> device(Path path) {
+        return Optional.empty();
+    }
+
     boolean isDirectory(Path path);
 
     /** Returns the sorted entry names of a directory. */

@@ -94,6 +94,11 @@ public class ForwardingDisk implements Disk {
     }
 
     @Override
+    public Optional<Object> device(Path path) {
+        return delegate.device(path);
+    }
+
+    @Override
     public Optional<String> fingerprint(Path path) throws IOException {
         return delegate.fingerprint(path);
     }

@@ -30,7 +30,7 @@ public final class ForwardedPorts implements AutoCloseable {
     private static final long ACCEPT_BACKOFF_MILLIS = 100;
     private static final Duration LINGER = Duration.ofSeconds(10);
 
-    private final WhiteList whiteList;
+    private volatile WhiteList whiteList;
     private final List<ServerSocket> listening = new CopyOnWriteArrayList<>();
     private final List<Thread> accepting = new CopyOnWriteArrayList<>();
     /** The sockets on both sides of each connection, with the connection's target. */
@@ -74,6 +74,15 @@ public final class ForwardedPorts implements AutoCloseable {
         open.forEach((socket, peer) -> {
             if (!peer.equals(changed)) close(socket);
         });
+    }
+
+    public ServerAddress target() {
+        return target;
+    }
+
+    /** Applies a new white list to later connections. */
+    public void updateSecurity(SecuritySettings security) {
+        whiteList = WhiteList.of(security.whiteList());
     }
 
     private void listen(String host, int port, ToIntFunction<ServerAddress> targetPort) throws IOException {

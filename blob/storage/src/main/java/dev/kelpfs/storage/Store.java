@@ -593,9 +593,4 @@ public final class Store implements AutoCloseable {
         }
         if (first != null) throw first;
     }
-
-    /** Returns the number of data directories. */
-    public int diskCount() {
-        return directories.size();
-    }
 }

@@ -84,6 +84,9 @@ public final class VolumeServerConfig extends ServerConfig<VolumeServerConfig> {
     /** Heap for the manifests of all chunked files being sent; when it is exhausted, reads get 503. */
     public static final Setting<Long> MANIFEST_MEMORY_BYTES = TABLE.value(HEAP_BYTES / 8);
 
+    /** Whether the servers of other disks use the same event loops, which a frozen disk must then never block. */
+    public static final Setting<Boolean> SHARES_EVENT_LOOPS = TABLE.value(false);
+
     public static final Setting<ReadMode> READ_MODE = TABLE.flag(
             Flag.text("readMode", "proxy", "how to handle reads of non-local volumes: local, proxy or redirect"),
             parsedBy(ReadMode::parse));

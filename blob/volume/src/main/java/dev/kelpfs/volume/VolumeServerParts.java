@@ -282,7 +282,14 @@ final class VolumeServerParts {
         BlockChecksumCache checksums =
                 new BlockChecksumCache(Runtime.getRuntime().maxMemory() / HEAP_PER_CHECKSUM_BYTE);
         return new FileServices(
-                new FileServices.Volumes(store, ecVolumes, checksums, healing, directories.toList()),
+                new FileServices.Volumes(
+                        store,
+                        ecVolumes,
+                        checksums,
+                        healing,
+                        directories.toList(),
+                        config.get(VolumeServerConfig.DIRECTORIES).size() == 1
+                                && !config.get(VolumeServerConfig.SHARES_EVENT_LOOPS)),
                 new FileServices.Access(access.whiteList(), access.volumeWrites(), access.volumeReads()),
                 new FileServices.Limits(
                         config.get(VolumeServerConfig.FILE_LIMIT_BYTES),

@@ -107,6 +107,15 @@ public final class RealDisk implements Disk {
     }
 
     @Override
+    public Optional<Object> device(Path path) {
+        try {
+            return Optional.of(Files.getAttribute(path, "unix:dev"));
+        } catch (IOException | UnsupportedOperationException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
     public boolean isDirectory(Path path) {
         return Files.isDirectory(path);
     }

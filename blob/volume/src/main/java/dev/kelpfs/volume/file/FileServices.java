@@ -39,13 +39,15 @@ public record FileServices(
      * @param checksums the block checksums of recently read records
      * @param healing restores corrupt records from other replicas
      * @param directories the data directories, which are redacted from error messages sent to clients
+     * @param writesInline whether small writes run on the event loops, which is faster but lets a frozen disk block them
      */
     public record Volumes(
             Store store,
             ErasureCodedVolumes ecVolumes,
             BlockChecksumCache checksums,
             RecordHealing healing,
-            List<Path> directories) {}
+            List<Path> directories,
+            boolean writesInline) {}
 
     /** Access control for reads and writes. */
     public record Access(WhiteList whiteList, TokenKey writeKey, TokenKey readKey) {}
@@ -104,7 +106,7 @@ public record FileServices(
     public FileServices withStore(Store other, VolumeMetrics separateMetrics) {
         TokenKey noKey = new TokenKey("", 0, environment.clock);
         return new FileServices(
-                new Volumes(other, volumes.ecVolumes, volumes.checksums, volumes.healing, volumes.directories),
+                new Volumes(other, volumes.ecVolumes, volumes.checksums, volumes.healing, volumes.directories, true),
                 new Access(WhiteList.of(List.of()), noKey, noKey),
                 limits,
                 cluster,

@@ -44,7 +44,7 @@ final class RecordAppender {
         this.ticker = services.environment().ticker();
         this.metrics = services.metrics();
         this.redactor = services.reasons();
-        this.writesInline = services.volumes().store().diskCount() == 1;
+        this.writesInline = services.volumes().writesInline();
     }
 
     /** A write that starts on an event loop. */

@@ -7,6 +7,8 @@ import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -44,6 +46,18 @@ public final class PortPair implements AutoCloseable {
         }
         throw new IllegalStateException("no free port pair in " + FIRST + "-" + LAST + " after " + MAX_ATTEMPTS
                 + " attempts; is " + locks + " writable by this user?");
+    }
+
+    /** Reserves pairs with consecutive HTTP ports, in ascending order. */
+    public static List<PortPair> reserveConsecutive(int count) {
+        for (int i = 0; i < MAX_ATTEMPTS; i++) {
+            List<PortPair> pairs = new ArrayList<>(List.of(reserve()));
+            for (int next = 1; next == pairs.size() && next < count; next++)
+                tryReserve(PortLock.sharedDirectory(), pairs.get(0).http + next).ifPresent(pairs::add);
+            if (pairs.size() == count) return pairs;
+            pairs.forEach(PortPair::close);
+        }
+        throw new IllegalStateException("no " + count + " consecutive port pairs are free");
     }
 
     static Optional<PortPair> tryReserve(Path locks, int http) {

@@ -22,6 +22,7 @@ public record FilerGroupHealth(List<Member> members, List<Problem> problems) {
     private static final long MAX_SILENT_MILLIS = 2000;
 
     private static final String LEADER = "leader";
+    private static final String LEARNER = "learner";
     private static final Problem NO_FAILOVER =
             Check.FILERS.warning("a group of two filers does not fail over automatically; start a third");
 
@@ -36,9 +37,13 @@ public record FilerGroupHealth(List<Member> members, List<Problem> problems) {
         private static Member of(FilerGroupMember member, String leader) {
             return new Member(
                     member.getAddress(),
-                    member.getAddress().equals(leader) ? LEADER : member.getIsVoter() ? "follower" : "learner",
+                    member.getAddress().equals(leader) ? LEADER : member.getIsVoter() ? "follower" : LEARNER,
                     member.getLagEntries(),
                     member.getSilentMillis() > MAX_SILENT_MILLIS);
+        }
+
+        public boolean isVoter() {
+            return !role.equals(LEARNER);
         }
 
         String http() {

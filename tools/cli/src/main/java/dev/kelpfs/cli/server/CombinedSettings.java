@@ -34,6 +34,7 @@ final class CombinedSettings {
     private final HostAddresses masterHosts;
     private final HostAddresses otherHosts;
     private final SecuritySettings security;
+    private final Optional<DiskServers> disks;
     private final List<Path> dataDirectories;
 
     CombinedSettings(ServerSetup setup) throws StartException {
@@ -45,7 +46,29 @@ final class CombinedSettings {
                 masterIp.isEmpty() || !flags.text("ip").isEmpty() ? setup.hosts() : HostAddresses.of(flags, masterIp);
         this.masterHosts = masterIp.isEmpty() ? otherHosts : HostAddresses.of(flags, masterIp);
         this.security = setup.security();
-        this.dataDirectories = setup.directories().prepareAll("dir", flags.text("dir"));
+        this.disks = DiskServers.select(setup);
+        // A lost disk must neither stop the start nor be recreated as an empty directory.
+        this.dataDirectories = disks.isPresent()
+                ? setup.directories().paths("dir", flags.text("dir"))
+                : setup.directories().prepareAll("dir", flags.text("dir"));
+    }
+
+    /** Returns the servers of each disk, or empty if all directories belong to one server. */
+    Optional<DiskServers> disks() {
+        return disks;
+    }
+
+    /** Returns whether the disks have the masters and filers, in which case {@link #master} and {@link #filer()} do not apply. */
+    boolean isMetadataOnDisks() {
+        return disks.filter(DiskServers::holdsMetadata).isPresent();
+    }
+
+    ServerSettings masterServer() {
+        return masterHosts.settings(masterFlags, setup.metricsPort(), security);
+    }
+
+    ServerSettings filerServer() {
+        return server(setup.flags(ServerCommand.FILER), !flags.isOn("master") && !flags.isOn("volume"));
     }
 
     /** Returns the addresses of all servers but the master. */
@@ -70,8 +93,7 @@ final class CombinedSettings {
             throw new StartException("-master.peers=none with -master=false leaves the volume server without a master;"
                     + " list the masters in -master.peers");
         }
-        ServerSettings server = masterHosts.settings(masterFlags, setup.metricsPort(), security);
-        return Optional.of(MasterCommand.config(setup, masterFlags, server, masterDirectory()));
+        return Optional.of(MasterCommand.config(setup, masterFlags, masterServer(), masterDirectory()));
     }
 
     /** Returns the volume server settings, or empty with {@code -volume=false}. */
@@ -92,17 +114,22 @@ final class CombinedSettings {
     /** Returns the filer settings, or empty unless {@code -filer} or a service that needs a filer is enabled. */
     Optional<FilerConfig> filer() throws StartException {
         if (!hasFiler(flags)) return Optional.empty();
-        SettingSource filerFlags = setup.flags(ServerCommand.FILER);
-        ServerSettings server = server(filerFlags, !flags.isOn("master") && !flags.isOn("volume"));
+
         Path directory = new MetadataDirectory(setup.context())
                 .find(
                         setup.configuration(),
                         this::masterDirectory,
                         masterDirectory().toString());
+        return Optional.of(filer(filerServer(), directory));
+    }
+
+    /** Returns the settings of a filer that keeps its store in a directory. */
+    FilerConfig filer(ServerSettings server, Path directory) throws StartException {
+        SettingSource filerFlags = setup.flags(ServerCommand.FILER);
         EndpointPolicy endpoints = FilerCommand.endpoints(flags.isOn(VolumeCommand.UNTRUSTED_ENDPOINTS.name()));
-        return Optional.of(FilerCommand.config(setup, filerFlags, server, masters(), directory)
+        return FilerCommand.config(setup, filerFlags, server, masters(), directory)
                 .with(HttpSettings.READ_ONLY_PORT, filerFlags.optionalPort("port.public"))
-                .with(FilerConfig.REMOTE_ENDPOINTS, endpoints));
+                .with(FilerConfig.REMOTE_ENDPOINTS, endpoints);
     }
 
     static boolean hasFiler(FlagValues flags) {
@@ -129,7 +156,11 @@ final class CombinedSettings {
         if (!flags.isOn("admin")) return Optional.empty();
         SettingSource adminFlags = setup.flags(AdminCommand.PREFIX);
         String given = adminFlags.text("dataDir");
-        Path directory = given.isEmpty() ? dataDirectories.getFirst().resolve("admin") : LocalPath.of(given);
+        Path directory = given.isEmpty()
+                ? disks.map(DiskServers::usableDirectory)
+                        .orElse(dataDirectories.getFirst())
+                        .resolve("admin")
+                : LocalPath.of(given);
         ServerSettings server = AdminCommand.server(setup, adminFlags, otherHosts, OptionalInt.empty());
         ConsoleConfig config = new ConsoleConfig(server, S3Command.sharedIdentities(setup), masters())
                 .with(ConsoleConfig.GATEWAY, gateway)
@@ -157,6 +188,7 @@ final class CombinedSettings {
     }
 
     private List<ServerAddress> masters() {
+        if (isMetadataOnDisks()) return DiskServers.metadataServers(masterServer());
         List<ServerAddress> peers = masterFlags.parse("peers", MasterConfig::parsePeers);
         if (!peers.isEmpty()) return peers;
         return List.of(new ServerAddress(

@@ -16,15 +16,21 @@ import java.util.function.Consumer;
  *     {@code security.toml}
  * @param companions in-process clients that are started after the server
  * @param standby present for a filer whose metadata store may be owned by another filer
+ * @param disk present for a server that runs only while one of several disks works
  */
 record Component(
-        String kind, String role, ServerFactory factory, List<Companion> companions, Optional<StandbyFiler> standby) {
+        String kind,
+        String role,
+        ServerFactory factory,
+        List<Companion> companions,
+        Optional<StandbyFiler> standby,
+        Optional<DiskServers.Placement> disk) {
     Component {
         companions = List.copyOf(companions);
     }
 
     Component(String kind, String role, ServerFactory factory, List<Companion> companions) {
-        this(kind, role, factory, companions, Optional.empty());
+        this(kind, role, factory, companions, Optional.empty(), Optional.empty());
     }
 
     Component(String kind, String role, ServerFactory factory) {
@@ -32,11 +38,15 @@ record Component(
     }
 
     Component withFactory(ServerFactory changed) {
-        return new Component(kind, role, changed, companions, standby);
+        return new Component(kind, role, changed, companions, standby, disk);
+    }
+
+    Component on(DiskServers.Placement placement) {
+        return new Component(kind, role, factory, companions, standby, Optional.of(placement));
     }
 
     Component withCompanion(Companion companion) {
-        return new Component(kind, role, factory, List.of(companion), standby);
+        return new Component(kind, role, factory, List.of(companion), standby, disk);
     }
 
     /** Returns a copy of this component that calls the listener once the server has started. */

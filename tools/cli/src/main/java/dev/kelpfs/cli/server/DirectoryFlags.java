@@ -2,6 +2,7 @@ package dev.kelpfs.cli.server;
 
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
+import dev.kelpfs.core.config.CommaList;
 import dev.kelpfs.disk.Disk;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -39,6 +40,13 @@ final class DirectoryFlags {
             if (!item.isBlank()) directories.add(prepare(flag, item.strip()));
         }
         return directories.isEmpty() ? List.of(prepare(flag, "")) : List.copyOf(directories);
+    }
+
+    /** Returns the directories in a comma-separated list without accessing them. */
+    List<Path> paths(String flag, String list) throws StartException {
+        List<Path> directories = new ArrayList<>();
+        for (String item : CommaList.split(list)) directories.add(expand("-" + flag, item));
+        return directories;
     }
 
     /** Ensures that a directory exists and is writable. An empty path selects the temporary directory. */

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** The {@code weed filer} command. Source: docs/protocol/command-line.md, weed filer. */
 public final class FilerCommand {
@@ -130,7 +131,7 @@ public final class FilerCommand {
         if (flags.isOn(S3Command.ROLE))
             components.add(S3Command.gateway(setup, S3Command.config(setup, setup.hosts()))
                     .beside(filer));
-        components.addAll(fileGateways(setup, setup.hosts(), filer));
+        components.addAll(fileGateways(setup, setup.hosts(), gateway -> gateway.beside(filer)));
         return components;
     }
 
@@ -170,25 +171,33 @@ public final class FilerCommand {
         return Optional.empty();
     }
 
+    /** Returns whether {@code filer.toml} selects a database or the directory of the embedded store. */
+    static boolean hasConfiguredStore(ServerSetup setup) throws StartException {
+        try {
+            return FilerKeys.database(setup.configuration()).isPresent()
+                    || FilerKeys.directoryKey(setup.configuration()).isPresent();
+        } catch (ConfigurationException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
     static EndpointPolicy endpoints(boolean allowsUntrusted) {
         return allowsUntrusted ? EndpointPolicy.ANY : EndpointPolicy.CONFIGURED;
     }
 
     /** Returns the WebDAV and SFTP servers that the flags enable beside a filer. They share the S3 gateway's identities. */
-    static List<Component> fileGateways(ServerSetup setup, HostAddresses hosts, StandbyFiler filer)
+    static List<Component> fileGateways(ServerSetup setup, HostAddresses hosts, Function<Gateway, Component> connect)
             throws StartException {
         List<Component> gateways = new ArrayList<>();
         if (setup.flags().isOn(WebDavCommand.ROLE)) {
             SettingSource flags = setup.flags(WebDavCommand.PREFIX);
             ServerSettings server = hosts.withoutGrpc(flags, OptionalInt.empty(), setup.security());
-            gateways.add(WebDavCommand.gateway(flags, server, S3Command.sharedIdentities(setup))
-                    .beside(filer));
+            gateways.add(connect.apply(WebDavCommand.gateway(flags, server, S3Command.sharedIdentities(setup))));
         }
         if (setup.flags().isOn(SftpCommand.ROLE)) {
             SettingSource flags = setup.flags(SftpCommand.PREFIX);
             ServerSettings server = hosts.withoutGrpc(flags, OptionalInt.empty(), setup.security());
-            gateways.add(SftpCommand.gateway(setup, flags, server, S3Command.sharedIdentities(setup))
-                    .beside(filer));
+            gateways.add(connect.apply(SftpCommand.gateway(setup, flags, server, S3Command.sharedIdentities(setup))));
         }
         return gateways;
     }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The {@code weed mini} command: {@code weed server} with everything enabled. Source: docs/protocol/command-line.md,
@@ -81,6 +82,8 @@ public final class MiniCommand {
                         "ip",
                         "",
                         "advertised host name or address; defaults to localhost, which other machines cannot reach"));
+            } else if (flag.name().equals(DiskServers.FLAG.name())) {
+                flags.add(DiskServers.AUTOMATIC);
             } else if (flag.name().equals(VOLUME_SIZE)) {
                 flags.add(Flag.unsigned(
                         VOLUME_SIZE,
@@ -133,8 +136,14 @@ public final class MiniCommand {
 
     /** Returns the default volume size limit in MiB: 1% of the disk size, rounded up to a power of two and clamped. */
     private static int volumeMebibytes(FlagValues flags, ProcessContext context) throws StartException {
-        Path data =
-                new DirectoryFlags(context).prepareAll("dir", flags.text("dir")).getFirst();
+        DirectoryFlags directories = new DirectoryFlags(context);
+        // Creating the directory of a lost disk would make it look replaced.
+        Optional<Path> existing = directories.paths("dir", flags.text("dir")).stream()
+                .filter(context.disk().get()::isDirectory)
+                .findFirst();
+        Path data = existing.isPresent()
+                ? existing.get()
+                : directories.prepareAll("dir", flags.text("dir")).getFirst();
         try {
             long target = (context.disk().get().space(data).totalBytes() >> 20) / 100;
             int size = MIN_VOLUME_MEBIBYTES;

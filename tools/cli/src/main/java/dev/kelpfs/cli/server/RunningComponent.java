@@ -47,7 +47,11 @@ final class RunningComponent {
     }
 
     boolean isRunning() {
-        return member.flatMap(Member::running).isPresent();
+        return server().isPresent();
+    }
+
+    Optional<Server> server() {
+        return member.flatMap(Member::running);
     }
 
     /** Starts the server and its companions, unless they are running. After a failure, nothing is left running. */

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 
 /**
  * The {@code weed server} command: a master, a volume server and, optionally, a filer and gateways in one process.
@@ -84,6 +85,7 @@ public final class ServerCommand {
                 Flag.integer("filer.port.public", 0, "additional read-only HTTP port for the filer; 0 for none"),
                 Flag.text("bucket", "", "buckets to create at startup if missing, such as a,b; defaults to S3_BUCKET"),
                 FilerCommand.DURABILITY,
+                DiskServers.FLAG,
                 VolumeCommand.UNTRUSTED_ENDPOINTS));
         flags.addAll(ServerSetup.prefixed(MASTER, MasterCommand.sharedFlags()));
         flags.addAll(ServerSetup.prefixed(VOLUME, VolumeCommand.sharedFlags()));
@@ -111,23 +113,25 @@ public final class ServerCommand {
     static List<Component> components(ServerSetup setup) throws StartException {
         CombinedSettings settings = new CombinedSettings(setup);
         List<Component> components = new ArrayList<>();
-        settings.master().map(MasterCommand::component).ifPresent(components::add);
-        settings.volume().map(VolumeCommand::component).ifPresent(components::add);
-        Optional<StandbyFiler> filer = settings.filer().map(StandbyFiler::new);
-        Optional<S3Config> s3 = settings.s3();
-        AtomicReference<String> link = new AtomicReference<>("");
+        boolean isMetadataOnDisks = settings.isMetadataOnDisks();
+        if (!isMetadataOnDisks) settings.master().map(MasterCommand::component).ifPresent(components::add);
+        if (settings.disks().isPresent())
+            components.addAll(settings.disks().get().components(setup, settings));
+        else settings.volume().map(VolumeCommand::component).ifPresent(components::add);
+        Optional<StandbyFiler> filer =
+                isMetadataOnDisks ? Optional.empty() : settings.filer().map(StandbyFiler::new);
+        if (filer.isPresent()) components.add(FilerNotifications.of(filer.get().component(), setup.configuration()));
         // Every gateway implies a filer.
-        if (filer.isPresent()) {
-            components.add(FilerNotifications.of(filer.get().component(), setup.configuration()));
-            AtomicReference<Optional<URI>> url = new AtomicReference<>(Optional.empty());
-            s3.ifPresent(config -> components.add(S3Command.gateway(setup, config)
-                    .beside(filer.get())
-                    .onStarted(started -> url.set(Optional.of(URI.create(S3Command.url(started, config)))))));
-            components.addAll(FilerCommand.fileGateways(setup, settings.hosts(), filer.get()));
-            settings.console(url::get)
-                    .ifPresent(config -> components.add(
-                            AdminCommand.gateway(config, link::set).beside(filer.get())));
-        }
+        Function<Gateway, Component> connect = gateway -> filer.map(gateway::beside)
+                .orElseGet(() -> gateway.connectedTo(DiskServers.metadataServers(settings.filerServer())));
+        Optional<S3Config> s3 = settings.s3();
+        AtomicReference<Optional<URI>> url = new AtomicReference<>(Optional.empty());
+        s3.ifPresent(config -> components.add(connect.apply(S3Command.gateway(setup, config))
+                .onStarted(started -> url.set(Optional.of(URI.create(S3Command.url(started, config)))))));
+        components.addAll(FilerCommand.fileGateways(setup, settings.hosts(), connect));
+        AtomicReference<String> link = new AtomicReference<>("");
+        settings.console(url::get)
+                .ifPresent(config -> components.add(connect.apply(AdminCommand.gateway(config, link::set))));
         boolean isS3Secure = s3.filter(S3Command::isSecure).isPresent();
         return StartMessage.after(
                 components,

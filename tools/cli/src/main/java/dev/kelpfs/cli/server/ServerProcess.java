@@ -56,6 +56,7 @@ final class ServerProcess implements AutoCloseable {
     private final boolean receivesHup;
 
     private final Cluster cluster = new Cluster();
+    private final DiskSupervisor disks;
     /** The components in start order. */
     private final List<RunningComponent> components = new ArrayList<>();
 
@@ -87,6 +88,7 @@ final class ServerProcess implements AutoCloseable {
         this.configuration = configuration;
         this.whiteList = whiteList;
         this.reloader = new ConfigurationReloader(configuration, whiteList, context.ticker());
+        this.disks = new DiskSupervisor(context, reloader);
         this.receivesHup = context.signals().install(reloader::run);
         this.runtimes = new FutureTask<>(() -> runtimes(context));
         Thread.ofPlatform().name("kelp-start").start(runtimes);
@@ -160,10 +162,18 @@ final class ServerProcess implements AutoCloseable {
      */
     private void start(List<Component> all) throws StartException {
         logBanner();
-        for (Component component : all)
-            components.add(new RunningComponent(component, cluster, reloader, environment(component)));
+        for (Component component : all) {
+            components.add(
+                    component.disk().isPresent()
+                            ? disks.add(component, environment(component))
+                            : new RunningComponent(component, cluster, reloader, environment(component)));
+        }
         for (int i = 0; i < components.size(); i++) {
             RunningComponent next = components.get(i);
+            if (next.component().disk().isPresent()) {
+                if (!disks.start()) return;
+                continue;
+            }
             if (next.component().standby().isPresent()) {
                 runWithFailover(next, components.subList(i + 1, components.size()));
                 return;
@@ -274,15 +284,20 @@ final class ServerProcess implements AutoCloseable {
     @Override
     public void close() {
         reloader.close();
+        disks.stop();
         components.reversed().forEach(RunningComponent::stopCompanions);
         // A volume server keeps serving for a few seconds after leaving the cluster. Have the master step down first,
         // in case the process is killed during that delay.
-        if (stoppingAfterStart) cluster.leave();
+        if (stoppingAfterStart) {
+            cluster.leave();
+            disks.leave();
+        }
         // Not in the cluster's order: a filer that was on standby has started after its gateways.
         for (RunningComponent running : components.reversed()) {
             running.stop();
             running.component().standby().ifPresent(StandbyFiler::close);
         }
+        disks.close();
         Runtimes shared = awaitRuntimes();
         shared.rpc().close();
         shared.http().close();

@@ -39,7 +39,8 @@ final class StandbyFiler implements AutoCloseable {
     Component component() {
         if (config.get(FilerConfig.DATABASE).isEmpty())
             return new Component(FilerCommand.ROLE, FilerCommand.ROLE, ServerFactory.filer(config, () -> {}));
-        return new Component(FilerCommand.ROLE, FilerCommand.ROLE, this::start, List.of(), Optional.of(this));
+        return new Component(
+                FilerCommand.ROLE, FilerCommand.ROLE, this::start, List.of(), Optional.of(this), Optional.empty());
     }
 
     /**

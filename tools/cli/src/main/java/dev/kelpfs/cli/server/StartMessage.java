@@ -1,11 +1,14 @@
 package dev.kelpfs.cli.server;
 
+import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.serving.Server;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 
 /** Prints the server addresses and the data location once a process's last server has started. Not thread-safe. */
@@ -42,24 +45,40 @@ final class StartMessage {
         for (int i = 0; i < components.size(); i++) {
             boolean isLast = i == components.size() - 1;
             Component component = components.get(i);
-            announced.add(component.withFactory(context -> {
+            Optional<DiskServers.Placement> disk = component.disk();
+            Optional<String> shared = disk.flatMap(DiskServers.Placement::sharedPorts)
+                    .map(ports -> new ServerAddress(
+                                    ports.ip(),
+                                    ports.listeners().httpPort(),
+                                    ports.listeners().grpcPort())
+                            .http());
+            // The last disk may be lost, and its servers may start more than once.
+            Component last =
+                    isLast && disk.isPresent() ? component.on(disk.get().thenRun(message::print)) : component;
+            announced.add(last.withFactory(context -> {
                 Server server = component.factory().start(context);
                 boolean isSecure = component.kind().equals("S3 gateway")
                         ? isS3Secure
                         : context.environment().tls().http().isPresent();
                 message.started(
                         component.kind(),
-                        (isSecure ? "https://" : "http://") + server.address().http(),
-                        isLast);
+                        (isSecure ? "https://" : "http://")
+                                + shared.orElse(server.address().http()));
+                if (isLast && disk.isEmpty()) message.print();
                 return server;
             }));
         }
         return announced;
     }
 
-    private synchronized void started(String kind, String address, boolean isLast) {
-        addresses.put(kind, kind.equals("SFTP server") ? address.replaceFirst("https?", "sftp") : address);
-        if (!isLast) return;
+    private synchronized void started(String kind, String address) {
+        addresses.merge(
+                kind,
+                kind.equals("SFTP server") ? address.replaceFirst("https?", "sftp") : address,
+                BinaryOperator.minBy(String::compareTo));
+    }
+
+    private synchronized void print() {
         out.println("ready");
         LABELS.forEach((serverKind, name) -> {
             if (addresses.containsKey(serverKind)) out.printf("  %-15s%s%n", name, addresses.get(serverKind));
