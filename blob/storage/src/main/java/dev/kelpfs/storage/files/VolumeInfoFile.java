@@ -147,8 +147,11 @@ public final class VolumeInfoFile {
                         member("datFileSize", quoted(info.datFileBytes())),
                         member("expireAtSec", quoted(info.expireAtEpochSeconds())),
                         member("readOnly", info.readOnly()),
-                        member("ecShardConfig", coding(info.coding())),
-                        member("readOnlyCanDelete", info.readOnlyCanDelete()))
+                        member("ecShardConfig", coding(info.coding())))
+                // SeaweedFS 4.18 ignores a file with this field, and would then not find the data of a tiered volume.
+                + (info.tierObject() == null || info.readOnlyCanDelete()
+                        ? "," + member("readOnlyCanDelete", info.readOnlyCanDelete())
+                        : "")
                 + "\n}";
     }
 
