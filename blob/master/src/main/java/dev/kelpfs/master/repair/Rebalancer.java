@@ -177,6 +177,12 @@ public final class Rebalancer implements AutoCloseable {
 
     private void run(PlannedRepair move, Work work) throws InterruptedException {
         if (!(RepairLock.tryAcquire(locks, ticker) instanceof RepairLock.Attempt.Acquired(var lock))) return;
+        try (lock) {
+            run(move, work, lock);
+        }
+    }
+
+    private void run(PlannedRepair move, Work work, RepairLock lock) throws InterruptedException {
         Cancellation cancellation = new Cancellation();
         // Repairs need the lock, and must not wait for a slow copy.
         PeriodicTask watch =
@@ -186,8 +192,7 @@ public final class Rebalancer implements AutoCloseable {
         String text = move.text().get();
         LOG.info("Rebalancing: {}", text);
         list.begin(move, Optional.of(cancellation));
-        try (lock;
-                watch) {
+        try (watch) {
             watch.start();
             work.run(new EcContext(
                     channels,

@@ -39,7 +39,7 @@ final class RepairList {
     private List<String> stuck = List.of();
 
     @GuardedBy("this")
-    private Map<VolumeId, PlannedRepair> waiting = Map.of();
+    private Map<VolumeId, PlannedRepair> waiting = new LinkedHashMap<>();
     /** Queued repairs that an administrator has prioritized. */
     private final Set<VolumeId> prioritized = new LinkedHashSet<>();
 
