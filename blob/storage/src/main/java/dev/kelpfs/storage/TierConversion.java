@@ -24,6 +24,7 @@ import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.storage.volume.VolumeStats;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -141,13 +142,14 @@ public final class TierConversion {
     }
 
     private void requireEqual(TierObject object, DiskFile dat) throws IOException {
-        ByteBuffer local = piece(object);
-        ByteBuffer remote = piece(object);
+        ByteBuffer local = piece(object.bytes());
+        ByteBuffer remote = piece(object.bytes());
         for (long at = 0; at < object.bytes(); at += local.limit()) {
             read(dat, local, at, object.bytes());
             environment.tier().read(object, remote.clear().limit(local.limit()), at);
             if (!remote.flip().equals(local))
                 throw new IOException(object + " differs from " + files.dat() + " after offset " + at);
+            progress.accept(at + local.limit());
         }
     }
 
@@ -169,7 +171,12 @@ public final class TierConversion {
         try (incoming) {
             try (PinnedFiles pinned = pin()) {
                 VolumeFiles staged = incoming.files();
-                copyData(object, pinned.dat(), staged);
+                copy(pinned.dat(), staged.dat(), progress);
+                if (disk.exists(files.tombstones())) {
+                    try (DiskFile tombstones = disk.open(files.tombstones(), Open.READ)) {
+                        copy(tombstones, staged.tombstones(), _ -> {});
+                    }
+                }
                 copyIndex(pinned, staged);
                 VolumeInfo info = info().withTierObject(null);
                 VolumeInfoFile.write(disk, staged.vif(), info.withReadOnly(false, false, info.expireAtEpochSeconds()));
@@ -185,12 +192,13 @@ public final class TierConversion {
         }
     }
 
-    private void copyData(TierObject object, DiskFile dat, VolumeFiles staged) throws IOException {
-        try (DiskFile target = disk.open(staged.dat(), Open.CREATE_NEW)) {
-            ByteBuffer piece = piece(object);
-            for (long at = 0; at < object.bytes(); at += piece.limit()) {
-                read(dat, piece, at, object.bytes());
+    private void copy(DiskFile source, Path to, LongConsumer copied) throws IOException {
+        try (DiskFile target = disk.open(to, Open.CREATE_NEW)) {
+            ByteBuffer piece = piece(source.size());
+            for (long at = 0; at < source.size(); at += piece.limit()) {
+                read(source, piece, at, source.size());
                 target.write(piece, at);
+                copied.accept(at + piece.limit());
             }
             target.sync();
         }
@@ -240,16 +248,16 @@ public final class TierConversion {
         throw new WorkCancelledException();
     }
 
-    private static ByteBuffer piece(TierObject object) {
-        return ByteBuffer.allocate((int) Math.min(PIECE_BYTES, object.bytes()));
+    private static ByteBuffer piece(long fileBytes) {
+        return ByteBuffer.allocate((int) Math.min(PIECE_BYTES, fileBytes));
     }
 
-    /** Fills the buffer with the next piece of the data file, and flips it. */
-    private void read(DiskFile dat, ByteBuffer piece, long at, long end) throws IOException {
+    /** Fills the buffer with the next piece of a file, and flips it. */
+    private void read(DiskFile file, ByteBuffer piece, long at, long end) throws IOException {
         if (cancelled.getAsBoolean()) throw new WorkCancelledException();
         RecordReader.readFully(
-                dat, files.dat(), piece.clear().limit((int) Math.min(piece.capacity(), end - at)), at, at);
-        progress.accept(at + piece.flip().limit());
+                file, files.dat(), piece.clear().limit((int) Math.min(piece.capacity(), end - at)), at, at);
+        piece.flip();
     }
 
     private PinnedFiles pin() throws IOException {

@@ -137,6 +137,12 @@ final class EcFileSearch {
         return own.encodeEpochNanos() == latest.encodeEpochNanos() && own.datBytes() == latest.datBytes();
     }
 
+    /** Returns whether a directory's info file names an encoder run, and another directory's names a later one. */
+    boolean isOfEarlierRun(EcFiles files) throws IOException {
+        long run = parameters(files).encodeEpochNanos();
+        return run != 0 && run < parameters(files.name()).encodeEpochNanos();
+    }
+
     private EcParameters parameters(EcFiles files) throws IOException {
         try {
             return EcParameters.read(disk, List.of(files.vif()));

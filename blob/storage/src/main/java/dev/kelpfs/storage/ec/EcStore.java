@@ -114,7 +114,22 @@ public final class EcStore implements AutoCloseable {
         return bits;
     }
 
+    /**
+     * Deletes the files of earlier encoder runs, which a disk brings back if it was offline while they were replaced. Only
+     * their own info file tells them from current ones, so this must precede anything that could overwrite it.
+     */
+    private synchronized void removeEarlierRuns(VolumeName name) throws IOException {
+        for (EcDirectory directory : directories) {
+            if (!search.isOfEarlierRun(directory.files(name))) continue;
+            // A separate index directory is shared with the current run.
+            EcDirectory alone = new EcDirectory(
+                    directory.diskId(), directory.data(), directory.data(), directory.diskType(), directory.context());
+            new EcRemoval(environment.disk(), List.of(alone)).remove(name, -1);
+        }
+    }
+
     private int mountShards(VolumeName name, int shardBits) throws IOException {
+        removeEarlierRuns(name);
         unmount(name.id(), vanished(name.id()) & shardBits);
         EcVolume volume = mounted.get(name.id());
         if (volume != null && !volume.name().equals(name)) {
@@ -271,6 +286,7 @@ public final class EcStore implements AutoCloseable {
             Optional<Volume> plain,
             EcFileSource remote)
             throws IOException {
+        removeEarlierRuns(name);
         EcFileSource source = ofOneRun(name, kinds, remote);
         EcDirectory directory =
                 diskId.isPresent() ? directories.get(diskId.getAsInt()) : search.directoryForNewShards(name);
@@ -395,6 +411,7 @@ public final class EcStore implements AutoCloseable {
      * @throws IOException if this server has too few intact shards, or on a disk error; nothing is written in that case
      */
     public int rebuild(VolumeName name, boolean ignoresChecksums, BooleanSupplier cancelled) throws IOException {
+        removeEarlierRuns(name);
         List<EcFileSearch.Found> found = search.shards(name, -1);
         if (found.isEmpty() || !search.hasIndex(name)) return 0;
         try (LocalShards shards = LocalShards.open(environment.disk(), found)) {

@@ -288,6 +288,31 @@ class EcStoreTest {
     }
 
     @Test
+    void deletesEarlierRunFromDiskThatWasOffline() throws Exception {
+        volumes = new EcFixture(EcFixture.SMALL, "/d0", "/d1", "/d2");
+        Volume plain = volumes.create("7");
+        EcFixture.put(plain, 1, seed.bytes(100));
+        plain.markReadOnly(false, false);
+        volumes.store().encode(plain, new ShardRatio(2, 1), () -> false);
+        volumes.store().mount(SEVEN, -1);
+        Map<Path, byte[]> offline = new TreeMap<>(volumes.disk.snapshot());
+        offline.keySet().removeIf(path -> !path.startsWith("/d2"));
+
+        plain.markWritable();
+        byte[] content = seed.bytes(100);
+        EcFixture.put(plain, 1, content);
+        plain.markReadOnly(false, false);
+        EcStore later = volumes.storeAt(InstantSource.offset(EcFixture.CLOCK, Duration.ofDays(1)));
+        later.encode(plain, new ShardRatio(2, 1), () -> false);
+        for (Map.Entry<Path, byte[]> file : offline.entrySet()) volumes.write(file.getKey(), file.getValue());
+
+        later.load();
+        assertThat(volumes.disk.list(Path.of("/d2"))).isEmpty();
+        assertThat(later.mount(SEVEN, later.rebuild(SEVEN, false, () -> false))).isEqualTo(0b100);
+        assertThat(read(later.volume(SEVEN.id()).orElseThrow(), 1)).hasValue(content);
+    }
+
+    @Test
     void removesShardsAfterTtlExpires() throws Exception {
         Volume plain = volumes.create("7", Ttl.parse("3m"));
         EcFixture.put(plain, 1, new byte[10]);

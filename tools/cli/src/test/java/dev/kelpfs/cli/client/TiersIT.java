@@ -217,6 +217,7 @@ class TiersIT {
 
         run("volume.tier.download" + id);
         assertThat(files.onDisk("\\.dat")).hasSize(2);
+        assertThat(files.onDisk("\\.tombstones")).hasSize(2);
         assertThat(objects("cycle")).isEmpty();
         files.post(volume(files).addresses().getFirst().http(), files.first(), new byte[] {2});
         files.assertAsStored("after the download");

@@ -66,8 +66,11 @@ final class VolumeDeleteCommand {
             return;
         }
         Duration timeout = limit.isZero() ? DEFAULT_TIMEOUT : limit;
-        VolumeDeleteRequest request =
-                VolumeDeleteRequest.newBuilder().setVolumeId((int) volume).build();
+        // A SeaweedFS server would delete the object of a tiered volume that the other replicas need.
+        VolumeDeleteRequest request = VolumeDeleteRequest.newBuilder()
+                .setVolumeId((int) volume)
+                .setKeepRemoteData(!others.isEmpty())
+                .build();
         ServerRpc servers = run.admin().servers();
         servers.volumeServer(
                 "deleting volume " + volume, replica.address(), timeout, stub -> stub.volumeDelete(request));
