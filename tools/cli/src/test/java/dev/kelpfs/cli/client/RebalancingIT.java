@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kelpfs.cli.client.InProcessCluster.Node;
 import dev.kelpfs.cli.client.InProcessCluster.ShellResult;
 import dev.kelpfs.master.MasterConfig;
+import dev.kelpfs.master.repair.EncodingSettings;
 import dev.kelpfs.master.repair.RebalanceSettings;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ShardRatios;
@@ -15,6 +16,7 @@ import dev.kelpfs.testkit.TestDirectory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -28,6 +30,7 @@ class RebalancingIT {
                 directory,
                 config -> InProcessCluster.repairAfter(Duration.ofMillis(500))
                         .apply(config)
+                        .with(MasterConfig.ENCODING, new EncodingSettings(Map.of(), 95, Duration.ofHours(1), false, 0))
                         .with(MasterConfig.REBALANCE, new RebalanceSettings(100 << 20, 1)))) {
             cluster.startServer("v0", "rack");
             cluster.startServer("v1", "rack");
@@ -41,7 +44,7 @@ class RebalancingIT {
             cluster.startStopped();
             awaitShare(cluster, added);
             for (StoredFiles files : all) files.awaitAsStored("after rebalancing");
-            assertThat(cluster.shell("cluster.repairs").out()).contains("Rebalancing");
+            assertThat(cluster.shell("cluster.repairs").out()).contains("more than its share", "move shard");
 
             run(cluster, "volumeServer.drain -apply -node=" + added.address());
             added.stop();
