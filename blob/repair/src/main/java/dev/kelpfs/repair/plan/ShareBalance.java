@@ -75,8 +75,8 @@ public final class ShareBalance {
                 .toList();
         for (StorageServer target : emptiestFirst) {
             double share = mean * capacity(target);
-            if (target.slots(type).free() == 0 || share - stored(target) < Math.max(minBytes, share * TOLERANCE))
-                continue;
+            if (target.slots(type).free() == 0
+                    || share - stored(target) < Math.max((double) minBytes, share * TOLERANCE)) continue;
             for (StorageServer source : emptiestFirst.reversed()) {
                 Optional<Candidate> best = replicas.getOrDefault(source, List.of()).stream()
                         .filter(candidate -> improves(candidate, target) && movable.test(candidate.volume))

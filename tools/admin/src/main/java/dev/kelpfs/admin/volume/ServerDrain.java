@@ -8,7 +8,6 @@ import dev.kelpfs.admin.Reporter;
 import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.StorageServer;
-import dev.kelpfs.repair.ec.EcContext;
 import dev.kelpfs.repair.ec.ShardBalance;
 import dev.kelpfs.repair.ec.ShardBalancing;
 import dev.kelpfs.repair.plan.MovePlanner;
@@ -55,12 +54,10 @@ public record ServerDrain(Admin admin, Reporter reporter, String node, boolean l
     /**
      * Drains the server. Repeating this continues an interrupted drain.
      *
-     * @param shards the context for moving shards
-     * @param bytesPerSecond rate limit per replica copy; 0 to use the receiving server's limit
+     * @param bytesPerSecond rate limit per copy; 0 to use the receiving server's limit
      * @throws CommandException if anything is left on the server; the message says why
      */
-    public void run(EcContext shards, long bytesPerSecond)
-            throws CommandException, ServerCallException, InterruptedException {
+    public void run(long bytesPerSecond) throws CommandException, ServerCallException, InterruptedException {
         setDraining(true);
         List<String> failures = new ArrayList<>();
         new PlannedSteps(admin, reporter, bytesPerSecond)
@@ -73,7 +70,7 @@ public record ServerDrain(Admin admin, Reporter reporter, String node, boolean l
                 .withTotal(plan.steps().size(), 0)) {
             for (ShardBalance.Steps steps : plan.steps()) {
                 try {
-                    new ShardBalancing(shards).apply(steps);
+                    new ShardBalancing(new Volumes(admin, reporter).ecContext(bytesPerSecond)).apply(steps);
                 } catch (StepFailedException e) {
                     failures.add(String.valueOf(e.getMessage()));
                 }

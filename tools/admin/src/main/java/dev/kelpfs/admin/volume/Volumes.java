@@ -12,7 +12,10 @@ import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.cluster.VolumeReplica;
+import dev.kelpfs.repair.ec.EcContext;
 import dev.kelpfs.repair.plan.VolumeStep;
+import dev.kelpfs.repair.step.Cancellation;
+import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.wire.master.VacuumVolumeRequest;
 import dev.kelpfs.wire.volume.GetStateRequest;
 import dev.kelpfs.wire.volume.ScrubVolumeRequest;
@@ -58,6 +61,31 @@ public record Volumes(Admin admin, Reporter reporter) {
         /** Returns the name in flags and messages. */
         public String label() {
             return label;
+        }
+    }
+
+    /**
+     * Returns the context for operations on erasure-coded volumes.
+     *
+     * @param bytesPerSecond rate limit per shard copy; 0 to use the receiving server's limit
+     */
+    public EcContext ecContext(long bytesPerSecond) {
+        return new EcContext(
+                admin.channels(),
+                admin.random(),
+                this::cluster,
+                admin.lock()::confirm,
+                admin.ticker(),
+                reporter::message,
+                bytesPerSecond,
+                new Cancellation());
+    }
+
+    private ClusterView cluster() throws StepFailedException {
+        try {
+            return admin.masters().cluster();
+        } catch (ServerCallException e) {
+            throw new StepFailedException("cannot get the cluster topology from the master: " + e.getMessage(), e);
         }
     }
 

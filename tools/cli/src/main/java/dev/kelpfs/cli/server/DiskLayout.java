@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * <p>The file has a line with the failure domain and the directory's own number, and then one line for each directory:
  * its number, {@code root} if it was on the root file system or else {@code mounted}, and its path.
  *
- * <p>Source: docs/several-disks.md.
+ * <p>Source: docs/several-disks.md, Replacing a disk.
  */
 final class DiskLayout {
     static final String FILE = ".kelp-disks";

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  * other machines, a master and a filer on each of the first three. They form an ordinary cluster, which provides
  * replication, repair and failover; {@link DiskSupervisor} runs them.
  *
- * <p>Source: docs/several-disks.md.
+ * <p>Source: docs/several-disks.md, How it works.
  *
  * @param holdsMetadata whether this process has all the masters
  */

@@ -36,7 +36,7 @@ class RebalancingIT {
             cluster.startServer("v1", "rack");
             cluster.startStopped();
             List<StoredFiles> all = new ArrayList<>();
-            for (String collection : List.of("a", "b", "c", "shards"))
+            for (String collection : List.of("a", "b", "c", "d", "shards"))
                 all.add(StoredFiles.store(cluster, FILES, "001", collection));
             run(cluster, "ec.encode -ratio=2+2 -volumeId=" + all.getLast().volume());
 

@@ -2,13 +2,13 @@ package dev.kelpfs.shell.ec;
 
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.ServerCallException;
+import dev.kelpfs.admin.volume.Volumes;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.EcContext;
-import dev.kelpfs.repair.step.Cancellation;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.KnownCollections;
@@ -98,28 +98,7 @@ public final class EcCommands {
     }
 
     static EcContext context(CommandRun run) {
-        return context(run, 0);
-    }
-
-    /** Returns the context for a command whose shard copies have a rate limit; 0 uses the receiving server's limit. */
-    public static EcContext context(CommandRun run, long bytesPerSecond) {
-        return new EcContext(
-                run.admin().channels(),
-                run.admin().random(),
-                () -> cluster(run),
-                run::holdsLock,
-                run.admin().ticker(),
-                run::message,
-                bytesPerSecond,
-                new Cancellation());
-    }
-
-    private static ClusterView cluster(CommandRun run) throws StepFailedException {
-        try {
-            return run.admin().masters().cluster();
-        } catch (ServerCallException e) {
-            throw new StepFailedException("cannot get the cluster topology from the master: " + e.getMessage(), e);
-        }
+        return new Volumes(run.admin(), run).ecContext(0);
     }
 
     /** Returns a filter for volumes in the collection given by {@code -collection}. */

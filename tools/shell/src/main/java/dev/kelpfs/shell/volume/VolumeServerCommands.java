@@ -14,7 +14,6 @@ import dev.kelpfs.repair.plan.MovePlanner;
 import dev.kelpfs.repair.step.PlanRunner;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.ec.EcCommands;
 import dev.kelpfs.wire.volume.VolumeServerLeaveRequest;
 import java.util.List;
 import java.util.Optional;
@@ -87,8 +86,7 @@ public final class VolumeServerCommands {
             drain.setDraining(false);
             run.out().println(node + " can receive data again");
         } else if (run.flags().isOn("apply")) {
-            long bytesPerSecond = Math.max(0, run.flags().integer("ioBytePerSecond"));
-            drain.run(EcCommands.context(run, bytesPerSecond), bytesPerSecond);
+            drain.run(Math.max(0, run.flags().integer("ioBytePerSecond")));
             run.out().println(node + " is empty; stop it, then run cluster.forget -node=" + node);
         } else {
             drain.plan().forEach(run.out()::println);
