@@ -401,7 +401,7 @@ public final class Namespace implements EntryTree, AutoCloseable {
     private <T> T change(Collection<EntryPath> paths, boolean isFromGateway, RecoveryChanges.Body<T> body)
             throws NamespaceException, IOException {
         return transactions.run(paths, MAX_STEPS_IN_CHANGE, isFromGateway, change -> {
-            StoredChanges changes = new StoredChanges(change, writes, deletes, moved);
+            StoredChanges changes = new StoredChanges(change, writes, deletes, moved, snapshots);
 
             boolean isDecided = false;
             try {

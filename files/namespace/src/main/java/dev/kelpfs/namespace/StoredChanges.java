@@ -6,7 +6,6 @@ import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.changelog.Origin;
-import dev.kelpfs.namespace.changelog.SnapshotRows;
 import dev.kelpfs.namespace.changelog.StoreTransaction;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
@@ -23,6 +22,7 @@ final class StoredChanges implements RecoveryChanges {
     private final Writes writes;
     private final Deletes deletes;
     private final MovedFiles moved;
+    private final SnapshotView snapshots;
     /** Files that were deleted with their data kept, so that another entry can take over the chunks. */
     private final Map<EntryPath, Entry> released = new HashMap<>();
 
@@ -30,7 +30,8 @@ final class StoredChanges implements RecoveryChanges {
 
     private Entry reported = Entry.getDefaultInstance();
 
-    StoredChanges(LockedTransaction change, Writes writes, Deletes deletes, MovedFiles moved) {
+    StoredChanges(LockedTransaction change, Writes writes, Deletes deletes, MovedFiles moved, SnapshotView snapshots) {
+        this.snapshots = snapshots;
         this.moved = moved;
         this.change = change;
         this.writes = writes;
@@ -45,13 +46,14 @@ final class StoredChanges implements RecoveryChanges {
     @Override
     public Optional<Entry> find(EntryPath path) throws IOException {
         change.held.require(path);
-        return path.isWithin(SnapshotRows.ROOT) ? Optional.empty() : change.entries.find(path);
+        return snapshots.covers(path) ? snapshots.find(path) : change.entries.find(path);
     }
 
     @Override
     public void list(EntryPath directory, NameRange range, EntryVisitor visitor) throws IOException {
         change.held.require(directory);
-        if (!directory.isWithin(SnapshotRows.ROOT)) EntryPages.list(change.entries, directory, range, visitor);
+        if (snapshots.covers(directory)) snapshots.list(directory, range, visitor);
+        else EntryPages.list(change.entries, directory, range, visitor);
     }
 
     @Override

@@ -49,7 +49,7 @@ final class DirectoryCalls {
         listings.put(handle, new DirectoryPages(mount));
         // While the change subscription is active, the kernel is notified when an entry is added or removed.
         Inode directory = mount.nodes().get(request.node());
-        long epoch = mount.freshness().epoch();
+        long epoch = mount.mayListSnapshots(directory) ? 0 : mount.freshness().epoch();
         boolean keepsCache = directory.contentStamp() == epoch;
         directory.setContentStamp(epoch);
         int cached = epoch == 0
@@ -114,7 +114,9 @@ final class DirectoryCalls {
         Optional<Inode> known = mount.nodes().find(directory, entry.getName());
         boolean isReplaced = known.isPresent() && known.get().attributes().inode() != seen.inode();
         // The name may now refer to a different file. Omit the node ID so that the kernel does not cache the mapping.
-        if (isReplaced || (known.isEmpty() && mount.freshness().isNameChangedSince(directory, entry.getName(), mark))) {
+        if (isReplaced
+                || mount.mayListSnapshots(directory)
+                || (known.isEmpty() && mount.freshness().isNameChangedSince(directory, entry.getName(), mark))) {
             return response.putName(name, next, seen, bufferSize, withAttributes, 0, 0, 0);
         }
         FileAttributes now = known.isEmpty() ? seen : current(known.get(), seen, mark);

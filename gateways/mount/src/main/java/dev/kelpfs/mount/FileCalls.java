@@ -1,6 +1,8 @@
 package dev.kelpfs.mount;
 
 import dev.kelpfs.chunks.EntryContent;
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.SnapshotPaths;
 import dev.kelpfs.fs.FileApi.Created;
 import dev.kelpfs.mount.data.ContentStamp;
 import dev.kelpfs.mount.data.Freshness;
@@ -74,8 +76,14 @@ final class FileCalls {
     }
 
     private void open(Inode node, int flags, int fuseFlags, FuseResponse response) throws IOException {
-        if ((flags & OpenFlags.ACCESS_MODE) != 0)
+        if ((flags & OpenFlags.ACCESS_MODE) != 0) {
             files.requireStorable(node.attributes().inode());
+            // The filer would only reject the commit, and many programs ignore an error from close.
+            Optional<EntryPath> path = mount.nodes().path(node);
+            if (path.isPresent()
+                    && SnapshotPaths.live(path.get(), mount.remote()::find).isPresent())
+                throw new ErrnoException(Errno.EROFS, "the file belongs to a snapshot");
+        }
         // Check before opening: truncation may block, and a retried request must not increment the open count twice.
         if ((flags & OpenFlags.TRUNCATE) != 0) MustWaitException.check();
         Freshness.Mark mark = mount.freshness().mark();

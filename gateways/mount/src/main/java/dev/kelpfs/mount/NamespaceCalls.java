@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NewEntries;
+import dev.kelpfs.entry.SnapshotPaths;
 import dev.kelpfs.fs.FileApi;
 import dev.kelpfs.fs.FileApi.Created;
 import dev.kelpfs.mount.data.Freshness;
@@ -89,7 +90,9 @@ final class NamespaceCalls {
         long valid = open.isPresent()
                 ? open.get().refresh(entry, seen, mark)
                 : mount.freshness().accept(node, seen, mark);
-        response.putEntry(node.id(), node.attributes(), mount.freshness().validNanos(mark), valid);
+        boolean isCached = !name.equals(SnapshotPaths.DIRECTORY) && !mount.mayListSnapshots(directory);
+        response.putEntry(
+                node.id(), node.attributes(), isCached ? mount.freshness().validNanos(mark) : 0, valid);
         return node;
     }
 

@@ -15,8 +15,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +39,10 @@ final class Eviction {
 
     private final Recovery recovery;
     private final KelpClient masters;
+
+    /** When each bucket was evicted whose volumes are still being deleted. */
+    private final Map<String, Long> evictedBuckets = new HashMap<>();
+
     private Duration interval = MIN_INTERVAL;
 
     Eviction(Recovery recovery, KelpClient masters) {
@@ -64,20 +69,34 @@ final class Eviction {
                 * shortage.slotsByCollection().values().stream()
                         .mapToLong(Long::longValue)
                         .sum());
-        if (sinceEviction.compareTo(SETTLE_TIME) > 0) evict(shortage, status.getHeldList());
+        boolean freesSlots = evictBuckets(shortage, status);
+        if (!freesSlots && sinceEviction.compareTo(SETTLE_TIME) > 0) evictBytes(shortage);
         if (vacuums) vacuum(shortage);
     }
 
-    private void evict(SpaceShortage shortage, List<HeldUsage> held) throws NamespaceException, IOException {
-        long slots = shortage.slots();
-        for (HeldUsage usage : held) {
-            // Only a deleted bucket gives its slots back.
-            long occupied = shortage.slotsByCollection().getOrDefault(usage.getBucket(), 0L);
-            if (slots <= 0 || occupied == 0 || usage.getBucket().isEmpty() || recovery.hasBucket(usage.getBucket()))
-                continue;
-            if (recovery.evictBucket(usage.getBucket()) > 0) slots -= occupied;
+    /** Evicts deleted buckets, which alone give slots back, and returns whether any are about to. */
+    private boolean evictBuckets(SpaceShortage shortage, RecoveryStatus status) throws NamespaceException, IOException {
+        Map<String, Long> occupied = shortage.slotsByCollection();
+        evictedBuckets.keySet().retainAll(occupied.keySet());
+        evictedBuckets.values().removeIf(nanos -> status.getNowNanos() - nanos > SETTLE_TIME.toNanos());
+        long missing = shortage.slots()
+                - evictedBuckets.keySet().stream()
+                        .mapToLong(name -> occupied.getOrDefault(name, 0L))
+                        .sum();
+        for (HeldUsage usage : status.getHeldList()) {
+            String name = usage.getBucket();
+            if (missing <= 0) break;
+            if (name.isEmpty()
+                    || !occupied.containsKey(name)
+                    || recovery.hasBucket(name)
+                    || recovery.evictBucket(name) == 0) continue;
+            evictedBuckets.put(name, status.getNowNanos());
+            missing -= occupied.getOrDefault(name, 0L);
         }
-        if (slots <= 0 && shortage.slots() > 0) return;
+        return !evictedBuckets.isEmpty();
+    }
+
+    private void evictBytes(SpaceShortage shortage) throws NamespaceException, IOException {
         // Pools share replicated volumes, so what one evicts may already be enough for the next.
         Set<VolumeId> relieved = new HashSet<>();
         for (SpaceShortage.Pool pool : shortage.pools()) {

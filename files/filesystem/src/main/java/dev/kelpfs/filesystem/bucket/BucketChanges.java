@@ -3,7 +3,6 @@ package dev.kelpfs.filesystem.bucket;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
-import dev.kelpfs.entry.SnapshotPaths;
 import dev.kelpfs.filesystem.EntryLookup;
 import dev.kelpfs.filesystem.object.FolderEntry;
 import dev.kelpfs.filesystem.object.KeyLocation;
@@ -220,8 +219,7 @@ final class BucketChanges implements Changes {
             deleteFile(path, view, checked);
             return;
         }
-        if (SnapshotPaths.live(path, files::find).isPresent())
-            throw new NamespaceException(Reason.READ_ONLY, path + " belongs to a snapshot");
+
         if (pending.containsKey(path) || (current.isEmpty() && view.rules().isVersioned())) return;
         if (current.filter(EntryMode::isDirectory).isPresent()) flush();
         Optional<Entry> object = current.flatMap(Directories::objectOf);

@@ -506,6 +506,8 @@ public final class ChangeLog {
         // Read the uploads journal to trigger cleanup: external databases prune empty journal segments on read, and
         // nothing else reads this journal.
         store.read(Journal.UPLOADS, 0, open -> true);
+        // Likewise, the held journal is otherwise read from a cursor.
+        store.read(Journal.HELD, 0, oldest -> false);
         long oldest = EpochNanos.of(clock.instant().minus(age));
         boolean[] isAny = new boolean[1];
         store.read(Journal.EVENTS, 0, first -> {

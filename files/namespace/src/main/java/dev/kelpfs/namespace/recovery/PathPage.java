@@ -20,7 +20,7 @@ final class PathPage<T> {
     /** Directories follow their contents. */
     static final Comparator<EntryPath> CHILDREN_FIRST = (one, other) -> compare(one, other, 0);
 
-    private static final long MAX_BYTES = 48 << 20;
+    private static final long MAX_BYTES = 32 << 20;
     private static final int BYTES_PER_PATH = 200;
 
     private final NavigableMap<EntryPath, T> values;

@@ -88,6 +88,9 @@ public final class Snapshots {
     }
 
     private void requireEligible(RecoveryChanges changes, EntryPath directory) throws NamespaceException, IOException {
+        RetentionPolicy policy = metadata.log().retention(changes.steps());
+        if (policy.viewedDirectory(directory).isPresent())
+            throw new NamespaceException(Reason.READ_ONLY, directory + " belongs to a snapshot");
         boolean hasSecrets = SecretDirectories.contains(directory)
                 || !SecretDirectories.below(directory).isEmpty();
         if (hasSecrets
@@ -98,6 +101,7 @@ public final class Snapshots {
         }
         Entry entry = changes.find(directory).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, directory));
         if (!EntryMode.isDirectory(entry)) throw new NamespaceException(Reason.IS_FILE, directory);
+        if (!policy.snapshotsOf(directory).isEmpty()) return;
         // A versioned object of that name is a sibling directory.
         for (String name : List.of(SnapshotPaths.DIRECTORY, SnapshotPaths.DIRECTORY + ".versions")) {
             if (changes.find(directory.child(name)).isPresent())

@@ -3,6 +3,7 @@ package dev.kelpfs.mount.data;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.SnapshotPaths;
 import dev.kelpfs.fs.FileApi;
 import dev.kelpfs.fs.FileLocks;
 import dev.kelpfs.fs.OpenFile;
@@ -111,5 +112,10 @@ public record MountContext(
     /** Returns whether an entry is the node's file, and not another client's replacement for it. */
     public boolean isEntryOf(Inode node, Entry entry) {
         return AttributeMapping.inode(entry) == node.attributes().inode();
+    }
+
+    /** Returns whether a directory may contain snapshots, which come and go without events and so are not cached. */
+    public boolean mayListSnapshots(Inode directory) {
+        return nodes.isNamed(directory, SnapshotPaths.DIRECTORY);
     }
 }

@@ -298,6 +298,12 @@ public final class InodeTable {
         return Optional.of(path.isEmpty() ? EntryPath.ROOT : EntryPath.parseStored(path.toString()));
     }
 
+    /** Returns whether a directory has the given name. Cheaper than building its path. */
+    public synchronized boolean isNamed(Inode directory, String name) {
+        Link link = directory;
+        return link.parent != null && link.name().equals(name);
+    }
+
     /** Pins a node, even if the kernel forgets it, until a matching call to {@link #forget}. */
     public synchronized void pin(Inode node) {
         node.lookups++;

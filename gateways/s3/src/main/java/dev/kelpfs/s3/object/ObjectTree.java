@@ -4,6 +4,7 @@ import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.entry.SnapshotPaths;
 import dev.kelpfs.filesystem.EntryLookup;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.object.FolderEntry;
@@ -314,7 +315,8 @@ public final class ObjectTree {
                 if (entry.isEmpty()) return true;
                 boolean isUnused = EntryMode.isDirectory(entry.get())
                         && FolderEntry.of(entry.get()).isDisposable()
-                        && changes.isEmpty(each);
+                        && changes.isEmpty(each)
+                        && changes.find(each.child(SnapshotPaths.DIRECTORY)).isEmpty();
                 if (isUnused) changes.delete(each);
                 return isUnused;
             });

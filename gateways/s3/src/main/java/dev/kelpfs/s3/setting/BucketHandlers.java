@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.entry.SnapshotPaths;
 import dev.kelpfs.filesystem.object.KeyLocation;
 import dev.kelpfs.filesystem.object.PlainObjects;
 import dev.kelpfs.filesystem.object.StoredObject;
@@ -164,6 +165,9 @@ public final class BucketHandlers {
             Entry bucket = changes.find(path).orElseThrow(S3Error.NO_SUCH_BUCKET::failure);
             boolean mayHoldObjects = deletesObjects && !bucket.containsExtended(Versioning.LOCK_ATTRIBUTE);
             if (!mayHoldObjects && containsObjects(changes, path)) throw S3Error.BUCKET_NOT_EMPTY.failure();
+            if (changes.find(path.child(SnapshotPaths.DIRECTORY))
+                    .filter(entry -> entry.containsExtended(SnapshotPaths.MARKER))
+                    .isPresent()) throw S3Error.BUCKET_NOT_EMPTY.failure("The bucket has snapshots.");
             changes.delete(path);
             return path;
         });

@@ -111,7 +111,7 @@ class RecoveryIT {
 
     @Test
     void snapshotIsReadOnlyAndAuthorizedOnEveryProtocol() throws Exception {
-        for (String name : List.of("open", "secret", "recent")) upload("/buckets/shots/" + name + "/file");
+        for (String name : List.of("open", "secret", "recent", "nested")) upload("/buckets/shots/" + name + "/file");
         Entry bucket = cluster.filer().find("/buckets/shots").orElseThrow().toBuilder()
                 .putExtended("s3-bucket-policy", ByteString.copyFromUtf8("""
                         {"Statement": [
@@ -125,6 +125,14 @@ class RecoveryIT {
                         .build());
         shell("fs.snapshot.create -name=one /buckets/shots");
         http.run(Operation.DELETE, "/buckets/shots/open/file", "");
+
+        ProtocolAdapter s3 = cluster.protocols().stream()
+                .filter(S3Adapter.class::isInstance)
+                .findFirst()
+                .orElseThrow();
+        shell("fs.snapshot.create -name=inner /buckets/shots/nested");
+        s3.run(Operation.DELETE, "/buckets/shots/nested/file", "");
+        assertThat(read(s3, "/buckets/shots/nested/.snapshot/inner/file")).isEqualTo(Operation.CONTENT);
 
         String shown = "/buckets/shots/.snapshot/one/";
         for (ProtocolAdapter protocol : cluster.protocols()) {
@@ -152,6 +160,10 @@ class RecoveryIT {
         shell(
                 "fs.restore -snapshot=one -to=/restored -apply /buckets/shots/open; lock; fs.snapshot.delete -name=one /buckets/shots");
         assertThat(read(http, "/restored/file")).isEqualTo(Operation.CONTENT);
+        shell("fs.snapshot.create -name=one /buckets/shots");
+        for (ProtocolAdapter protocol : cluster.protocols())
+            assertThatThrownBy(() -> read(protocol, shown + "open/file"), protocol.name())
+                    .isNotNull();
     }
 
     @Test
