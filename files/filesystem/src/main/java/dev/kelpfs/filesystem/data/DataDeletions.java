@@ -59,6 +59,9 @@ public final class DataDeletions implements AutoCloseable {
     /** Whether some deletions failed. They are retried at {@link #retryAtNanos}. */
     private boolean hasFailures;
 
+    /** How long to wait for an event. Held data is released without one, so with retention the journal is polled. */
+    private Duration idleWait = BACKOFF.initial();
+
     private long retryAtNanos;
     private int failedPasses;
 
@@ -143,8 +146,7 @@ public final class DataDeletions implements AutoCloseable {
                 if (deleteBatch()) continue;
                 if (!hasFailures) failedPasses = 0;
                 log.awaitAfter(
-                        before,
-                        hasFailures ? Duration.ofNanos(Math.max(0, retryAtNanos - ticker.nanos())) : BACKOFF.initial());
+                        before, hasFailures ? Duration.ofNanos(Math.max(0, retryAtNanos - ticker.nanos())) : idleWait);
                 // Linger to batch deletions into fewer requests, unless a client may be waiting to recreate a bucket.
                 if (hasFailures || log.droppedCollections().isEmpty()) ticker.sleep(LINGER);
             }
@@ -162,6 +164,7 @@ public final class DataDeletions implements AutoCloseable {
         try {
             log.discardUploads();
             if (!log.isLeader()) return false;
+            if (log.retention().state().getVersion() > 0) idleWait = LINGER;
             Batch collections = collections();
             if (!collections.numbers.isEmpty()) return delete(collections);
             Batch due = due(log.isReplicated() ? readGrace.nanos() : Long.MAX_VALUE);
