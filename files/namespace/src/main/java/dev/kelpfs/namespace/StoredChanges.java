@@ -4,6 +4,7 @@ import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.LockAttributes;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.changelog.StoreTransaction;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The changes of one transaction, applied to the entries as they are stored. */
@@ -125,7 +127,23 @@ final class StoredChanges implements RecoveryChanges {
     @Override
     public void reinstate(EntryPath path, Entry entry) throws NamespaceException, IOException {
         change.moveTargets.add(path);
-        writes.write(change, path, _ -> entry, WriteOptions.DEFAULT.with(Parents.CREATED_UNLESS_FILE), true);
+        writes.write(
+                change,
+                path,
+                current -> {
+                    // An earlier state must not lift a legal hold or shorten a retention period.
+                    boolean changesLock = current.filter(
+                                    old -> ObjectLockRules.protects(old, change.entries.nowSeconds(), false))
+                            .filter(old -> LockAttributes.ALL.stream()
+                                    .anyMatch(key -> !Objects.equals(
+                                            old.getExtendedMap().get(key),
+                                            entry.getExtendedMap().get(key))))
+                            .isPresent();
+                    if (changesLock) throw NamespaceException.locked(path);
+                    return entry;
+                },
+                WriteOptions.DEFAULT.with(Parents.CREATED_UNLESS_FILE),
+                true);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.kelpfs.namespace.recovery;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.SecretDirectories;
@@ -12,11 +13,16 @@ import dev.kelpfs.wire.filer.EventNotification;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import dev.kelpfs.wire.kelp.DirectorySnapshot;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.regex.Pattern;
 
 /**
  * One page of the states that a restore goes back to. They come from the change log, in which the first event of a path
@@ -24,6 +30,12 @@ import java.util.Optional;
  */
 final class PastStates {
     private static final String BUCKET_CREATOR = "s3-identity-id";
+
+    /** The entries through which mounts delete the data of closed files, and in which WebDAV stages uploads. */
+    private static final Pattern TEMPORARY = Pattern.compile("\\.closed-[0-9]+-[0-9]+|\\.webdav-[0-9a-f]+");
+
+    /** A move deletes and creates its entries in one transaction, which has fewer steps than this. */
+    private static final int MAX_RELEASED = 20_000;
 
     /**
      * The earlier state of a path.
@@ -41,11 +53,19 @@ final class PastStates {
         }
     }
 
+    /**
+     * A file that was deleted without its data: it has either moved, or was still open.
+     *
+     * @param earlier the deletion at that path before it
+     */
+    private record Released(EntryPath path, long nanos, Optional<Past> earlier) {}
+
     final PathPage<Past> page;
 
     private final RecoveryStore metadata;
     private final RestoreScope scope;
     private final RetentionPolicy policy;
+    private final SequencedMap<Object, Released> released = new LinkedHashMap<>();
     private final Map<EntryPath, Past> deletedAncestors = new HashMap<>();
 
     /** For each bucket that was deleted and created again, when its last predecessor was deleted. */
@@ -143,6 +163,7 @@ final class PastStates {
         if (change.hasNewEntry()) {
             Entry entry = change.getNewEntry();
             EntryPath path = EntryPath.parseStored(change.getNewParentPath()).child(entry.getName());
+            if (!TEMPORARY.matcher(path.name()).matches()) addSuccessor(entry);
             addFirst(path, change.hasOldEntry() ? Optional.empty() : formerFile(entry), event.getTsNs());
         }
     }
@@ -174,12 +195,35 @@ final class PastStates {
                         .find(path)
                         .filter(current -> !isSameBucket(old, current))
                         .isPresent()) predecessors.put(path.name(), nanos);
-        // A file that is deleted without its data has moved to another entry.
-        if (scope.isUndelete()
-                && (deletesData || isDirectory)
-                && covers(path)
-                && nanos > policy.horizonNanos(path, scope.startedNanos()))
-            page.put(path, new Past(Optional.of(old), nanos));
+        if (!scope.isUndelete()
+                || !covers(path)
+                || nanos <= policy.horizonNanos(path, scope.startedNanos())
+                || TEMPORARY.matcher(path.name()).matches()) return;
+        Optional<Past> earlier = Optional.ofNullable(page.values().get(path));
+        page.put(path, new Past(Optional.of(old), nanos));
+        if (deletesData || isDirectory) return;
+        released.put(identity(old), new Released(path, nanos, earlier));
+        if (released.size() > MAX_RELEASED) released.pollFirstEntry();
+    }
+
+    /** Takes back the deletion of files that turn out to have moved into a new entry. */
+    private void addSuccessor(Entry entry) {
+        if (released.isEmpty()) return;
+        List<Object> identities = new ArrayList<>(RestorePlan.ids(entry.getChunksList()));
+        identities.add(identity(entry));
+        for (Object identity : identities) {
+            Released moved = released.remove(identity);
+            Past known = moved == null ? null : page.values().get(moved.path);
+            if (moved != null && known != null && known.changedNanos == moved.nanos)
+                page.put(moved.path, moved.earlier.orElse(new Past(Optional.empty(), moved.nanos)));
+        }
+    }
+
+    private static Object identity(Entry file) {
+        List<FileId> chunks = RestorePlan.ids(file.getChunksList());
+        return chunks.isEmpty()
+                ? List.of(file.getContent(), file.getAttributes().getMtime())
+                : chunks.getFirst();
     }
 
     private static boolean isSameBucket(Entry one, Entry other) {

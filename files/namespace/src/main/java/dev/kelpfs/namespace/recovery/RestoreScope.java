@@ -100,7 +100,7 @@ record RestoreScope(
     Action decide(Optional<Entry> past, Optional<Entry> current, boolean isBucket) {
         if (current.isEmpty()) return past.isEmpty() ? Action.UNCHANGED : Action.CREATE;
         if (past.isEmpty()) {
-            if (!isInPlace()) return Action.UNCHANGED;
+            if (!isInPlace() || isUndelete()) return Action.UNCHANGED;
             return request.getRemoveNewer() ? Action.REMOVE : Action.KEEP_NEWER;
         }
         boolean isDirectory = EntryMode.isDirectory(current.get());

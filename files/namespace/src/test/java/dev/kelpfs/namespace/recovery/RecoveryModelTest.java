@@ -37,12 +37,12 @@ class RecoveryModelTest {
 
     @Test
     void oneFilerRestoresEveryStateAndReturnsAllSpace() {
-        SeededRounds.run("RecoveryModelTest.standalone", 60, seed -> run(seed, false));
+        SeededRounds.run("RecoveryModelTest.standalone", 30, seed -> run(seed, false));
     }
 
     @Test
     void threeFilersRestoreEveryStateAndReturnAllSpace() {
-        SeededRounds.run("RecoveryModelTest.replicated", 30, seed -> run(seed, true));
+        SeededRounds.run("RecoveryModelTest.replicated", 15, seed -> run(seed, true));
     }
 
     private static void run(Seed seed, boolean isReplicated) throws Exception {

@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.LockAttributes;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.namespace.DeleteOptions;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.WriteOptions;
 import dev.kelpfs.namespace.changelog.ChangeLog;
@@ -136,6 +138,38 @@ class RecoveryTest {
         assertThat(fixture.files("/data")).isEqualTo(Map.of("/changed", "old", "/deleted", "old"));
         fixture.restore(at(exact.getStartedNanos()).setOverwrite(true).setRemoveNewer(true));
         assertThat(fixture.files("/data")).isEqualTo(mixed);
+    }
+
+    @Test
+    void undeleteRestoresFileThatWasOpenButNotOneThatMoved() throws Exception {
+        fixture.write("/data/open", "a");
+        fixture.write("/data/moved", "b");
+        Entry open = namespace.find(DATA.child("open")).orElseThrow();
+        Entry moved = namespace.find(DATA.child("moved")).orElseThrow();
+        for (String name : List.of("open", "moved"))
+            namespace.delete(DATA.child(name), DeleteOptions.DEFAULT.keepingData());
+        namespace.create(DATA.child("target"), moved, WriteOptions.DEFAULT);
+        namespace.create(DATA.child(".closed-1-2"), open, WriteOptions.DEFAULT);
+        fixture.delete("/data/.closed-1-2");
+        fixture.restore(undelete("/data"));
+        recovery.purge(DATA);
+        fixture.sweep(other);
+        assertThat(fixture.files("/data")).isEqualTo(Map.of("/open", "a", "/target", "b"));
+    }
+
+    @Test
+    void restoreNeverLiftsObjectLock() throws Exception {
+        fixture.write("/data/one", "a");
+        long before = fixture.advance(MOMENT);
+        namespace.edit(
+                DATA.child("one"),
+                current -> current.orElseThrow().toBuilder()
+                        .putExtended(LockAttributes.HOLD, ByteString.copyFromUtf8("ON"))
+                        .build(),
+                WriteOptions.DEFAULT);
+        assertThat(fixture.restore(at(before).setOverwrite(true)).getRejected()).isOne();
+        assertThat(namespace.find(DATA.child("one")).orElseThrow().containsExtended(LockAttributes.HOLD))
+                .isTrue();
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.files.Buckets;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.admin.files.PathRules;
+import dev.kelpfs.admin.files.RecoveryClient;
 import dev.kelpfs.admin.files.SharedSettings;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.repair.cluster.CollectionTotals;
@@ -12,6 +13,7 @@ import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FilerConf;
+import dev.kelpfs.wire.kelp.HeldUsage;
 import dev.kelpfs.wire.s3.S3CircuitBreakerConfig;
 import dev.kelpfs.wire.s3.S3CircuitBreakerOptions;
 import java.io.IOException;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Commands for quotas, incomplete multipart uploads and request limits. */
@@ -103,10 +106,13 @@ public final class LimitCommands {
         Buckets buckets = Buckets.of(run.admin());
         Function<String, CollectionTotals> sizes = BucketCommands.sizes(run);
         FilerConf before = PathRules.read(buckets.filer());
+        Map<String, Long> held = RecoveryClient.of(run.admin()).statusIfSupported().getHeldList().stream()
+                .collect(Collectors.toMap(HeldUsage::getBucket, HeldUsage::getBytes));
         Map<String, Boolean> changed = new LinkedHashMap<>();
         for (Entry bucket : buckets.all()) {
             if (bucket.getQuota() <= 0) continue;
-            long used = sizes.apply(bucket.getName()).liveBytes();
+            long used =
+                    Math.max(0, sizes.apply(bucket.getName()).liveBytes() - held.getOrDefault(bucket.getName(), 0L));
             String prefix = buckets.path(bucket.getName()) + "/";
             boolean isFull = used > bucket.getQuota();
             if (PathRules.rule(before, prefix).getReadOnly() == isFull) continue;
