@@ -223,7 +223,7 @@ final class FileSession {
                     if (truncates || isExclusive) shared.file.replace(blank.getAttributes());
                     else shared.file.createIfMissing(blank.getAttributes());
                     shared.changedBy(channel);
-                } else if (truncates && shared.file.size() > 0) channel.setAttribute("size", 0);
+                } else if (truncates && shared.file.size() > 0) truncate(shared, channel);
             }
         } catch (IOException | RuntimeException e) {
             channel.abort();
@@ -231,6 +231,16 @@ final class FileSession {
             throw e;
         }
         return channel;
+    }
+
+    /** Empties a file that is being opened. If that fails, closing the channel must not empty it after all. */
+    private static void truncate(Shared shared, KelpFileChannel channel) throws IOException {
+        try {
+            channel.setAttribute("size", 0);
+        } catch (IOException e) {
+            shared.discard(e);
+            throw e;
+        }
     }
 
     private Entry.Builder newEntry(int mode) {

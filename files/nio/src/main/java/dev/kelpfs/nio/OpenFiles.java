@@ -142,12 +142,17 @@ final class OpenFiles {
             try {
                 commit(false, true);
             } catch (IOException e) {
-                file.discardChanges();
-                lostWrite = null;
-                for (KelpFileChannel channel : uncommitted) channel.loseWrites(e);
-                uncommitted.clear();
+                discard(e);
                 throw e;
             }
+        }
+
+        /** Drops the uncommitted changes, and fails the channels that made them. */
+        synchronized void discard(IOException cause) {
+            file.discardChanges();
+            lostWrite = null;
+            for (KelpFileChannel channel : uncommitted) channel.loseWrites(cause);
+            uncommitted.clear();
         }
 
         private synchronized void forget(KelpFileChannel channel) {

@@ -297,6 +297,8 @@ public final class OpenInodes {
             }
         }
         try {
+            // The kernel's cache still holds any writes that the filer has rejected.
+            if (opened.file.hasChanges() && mount.nodes().path(opened.node).isPresent()) opened.file.abandon();
             dropData(opened.node, opened.file);
         } catch (IOException e) {
             LOG.debug("failed to delete unreferenced data from the cluster", e);
