@@ -95,6 +95,10 @@ final class AllProtocolsCluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        closeAll(resources);
+    }
+
+    static void closeAll(Deque<AutoCloseable> resources) throws IOException {
         while (!resources.isEmpty()) {
             try {
                 resources.pop().close();

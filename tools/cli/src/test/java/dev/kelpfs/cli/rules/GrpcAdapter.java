@@ -78,7 +78,7 @@ record GrpcAdapter(FilerClient filer, InProcessCluster cluster, Path backup) imp
             }
         } catch (FilerException e) {
             if (!e.changedNothing() || e.reason() == FilerException.Reason.BUSY) throw e;
-            throw new RejectedException(e.getMessage());
+            throw new RejectedException(e.reason().name(), e.getMessage());
         }
     }
 
@@ -97,6 +97,6 @@ record GrpcAdapter(FilerClient filer, InProcessCluster cluster, Path backup) imp
                         .setEntry(file)
                         .build()));
         InProcessCluster.ShellResult loaded = cluster.shell("fs.meta.load " + backup);
-        if (!loaded.succeeded()) throw new RejectedException(loaded.err());
+        if (!loaded.succeeded()) throw new RejectedException("failed", loaded.err());
     }
 }

@@ -1,23 +1,29 @@
 package dev.kelpfs.cli.rules;
 
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.hadoop.KelpFileSystem;
+import java.io.ByteArrayOutputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.FSDataOutputStream;
+import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Options.Rename;
 import org.apache.hadoop.fs.Path;
 
 /** Adapter for the Hadoop file system. */
-final class HadoopAdapter implements ProtocolAdapter {
+final class HadoopAdapter implements ProtocolAdapter, FileClient {
     private static final String RULE_MESSAGES = "(?s).*(read only|name too long|not permitted).*";
 
     private final FileSystem files;
@@ -78,7 +84,7 @@ final class HadoopAdapter implements ProtocolAdapter {
         } catch (IOException e) {
             // Hadoop has no dedicated exception for rule violations.
             if (!e.getMessage().matches(RULE_MESSAGES)) throw e;
-            throw new RejectedException(e.getMessage());
+            throw new RejectedException(e.getClass().getSimpleName(), e.getMessage());
         }
     }
 
@@ -91,6 +97,83 @@ final class HadoopAdapter implements ProtocolAdapter {
     @SuppressWarnings("deprecation")
     private void move(String from, String to) throws IOException {
         ((KelpFileSystem) files).rename(new Path(from), new Path(to), Rename.OVERWRITE);
+    }
+
+    private interface Request {
+        void send() throws IOException;
+    }
+
+    private static void send(Request request) throws IOException, RejectedException {
+        try {
+            request.send();
+        } catch (FilerException e) {
+            if (!e.changedNothing() || e.reason() == FilerException.Reason.UNREACHABLE) throw e;
+            throw new RejectedException(e.reason().name(), e.getMessage());
+        } catch (IOException e) {
+            if (e.getClass() == IOException.class) throw e;
+            throw new RejectedException(e.getClass().getSimpleName().replace("Exception", ""), e.getMessage());
+        }
+    }
+
+    @Override
+    public void write(String path, byte[] content) throws Exception {
+        send(() -> {
+            try (OutputStream out = files.create(new Path(path), true)) {
+                out.write(content);
+            }
+        });
+    }
+
+    @Override
+    public void append(String path, byte[] content) throws Exception {
+        send(() -> {
+            try (OutputStream out = files.append(new Path(path))) {
+                out.write(content);
+            }
+        });
+    }
+
+    @Override
+    public byte[] read(String path) throws Exception {
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        send(() -> {
+            try (FSDataInputStream in = files.open(new Path(path))) {
+                in.transferTo(content);
+            }
+        });
+        return content.toByteArray();
+    }
+
+    @Override
+    public Map<String, Long> list(String directory) throws Exception {
+        Map<String, Long> sizes = new TreeMap<>();
+        send(() -> {
+            for (FileStatus entry : files.listStatus(new Path(directory)))
+                sizes.put(entry.getPath().getName(), entry.isDirectory() ? DIRECTORY : entry.getLen());
+        });
+        return sizes;
+    }
+
+    @Override
+    public void delete(String path) throws Exception {
+        send(() -> {
+            if (!files.delete(new Path(path), false)) throw new FileNotFoundException(path);
+        });
+    }
+
+    @Override
+    public void rename(String from, String to) throws Exception {
+        send(() -> move(from, to));
+    }
+
+    @Override
+    public void truncate(String path, long size) throws Exception {
+        send(() -> files.truncate(new Path(path), size));
+    }
+
+    @Override
+    public void setModified(String path, Instant time) throws Exception {
+        send(() -> files.setTimes(new Path(path), time.toEpochMilli(), -1));
     }
 
     @Override

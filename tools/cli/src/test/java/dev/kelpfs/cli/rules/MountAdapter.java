@@ -22,17 +22,41 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 
 /** Adapter for plain file access through a FUSE mount. */
-final class MountAdapter implements ProtocolAdapter {
+final class MountAdapter extends PathClient implements ProtocolAdapter {
     private static final String FAILURE = "Input/output error";
+
+    /** The errno that Java reports with an exception type or a message. */
+    private static final Map<String, String> ERRNOS = Map.of(
+            "NoSuchFileException",
+            "ENOENT",
+            "AccessDeniedException",
+            "EACCES",
+            "AtomicMoveNotSupportedException",
+            "EXDEV",
+            "Invalid cross-device link",
+            "EXDEV",
+            "Operation not permitted",
+            "EPERM",
+            "Operation not supported",
+            "ENOTSUP",
+            "Disk quota exceeded",
+            "EDQUOT",
+            "No space left on device",
+            "ENOSPC");
 
     private final Path directory;
     private final Mount mount;
 
     MountAdapter(FilerClient filer, Path directory, Path spool) throws IOException {
+        this(filer, directory, spool, Duration.ofSeconds(1));
+    }
+
+    MountAdapter(FilerClient filer, Path directory, Path spool, Duration cacheTtl) throws IOException {
         this.directory = Files.createDirectory(directory);
         this.mount = Mount.open(
                 filer,
@@ -49,7 +73,7 @@ final class MountAdapter implements ProtocolAdapter {
                         IdMap.parse(""),
                         0755,
                         false,
-                        Duration.ofSeconds(1).toNanos(),
+                        cacheTtl.toNanos(),
                         spool),
                 RealDisk.create(),
                 InstantSource.system(),
@@ -117,17 +141,28 @@ final class MountAdapter implements ProtocolAdapter {
                     throw new IllegalArgumentException(name() + " does not support " + operation);
             }
         } catch (IOException e) {
-            if (e.getMessage().contains(FAILURE)) throw e;
-            throw new RejectedException(e.toString());
+            throw new RejectedException(code(e), e.toString());
         }
     }
 
-    private Path local(String path) {
+    @Override
+    Path local(String path) {
         return directory.resolve(path.substring(1));
     }
 
     private void write(String path, OpenOption how) throws IOException {
         Files.write(local(path), Operation.CONTENT.getBytes(StandardCharsets.UTF_8), how, StandardOpenOption.WRITE);
+    }
+
+    @Override
+    String code(IOException failure) throws IOException {
+        String text = failure.toString();
+        if (text.contains(FAILURE)) throw failure;
+        return ERRNOS.keySet().stream()
+                .filter(text::contains)
+                .map(ERRNOS::get)
+                .findAny()
+                .orElse(text);
     }
 
     @Override

@@ -7,13 +7,15 @@ import java.net.URI;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.FileSystem;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.EnumSet;
 import java.util.Set;
 
 /** Adapter for reading and copying through the Java NIO file system. */
-final class NioAdapter implements ProtocolAdapter {
+final class NioAdapter extends PathClient implements ProtocolAdapter {
     private final FileSystem files;
 
     NioAdapter(ServerAddress filer) {
@@ -42,6 +44,23 @@ final class NioAdapter implements ProtocolAdapter {
         try (SeekableByteChannel channel = Files.newByteChannel(files.getPath(path))) {
             ProtocolAdapter.copy(Channels.newInputStream(channel.position(from)), count, out);
         }
+    }
+
+    @Override
+    Path local(String path) {
+        return files.getPath(path);
+    }
+
+    @Override
+    String code(IOException failure) throws IOException {
+        // Only a fault of the servers has a cause.
+        if (!(failure instanceof FileSystemException) || failure.getCause() != null) throw failure;
+        return failure.getClass().getSimpleName().replace("Exception", "");
+    }
+
+    @Override
+    public void copy(String from, String to) throws Exception {
+        call(() -> Files.copy(local(from), local(to), StandardCopyOption.REPLACE_EXISTING));
     }
 
     @Override

@@ -4,7 +4,15 @@ package dev.kelpfs.cli.rules;
 final class RejectedException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    RejectedException(String reason) {
-        super(reason);
+    private final String code;
+
+    /** Creates an exception whose code is the status, errno or exception type that the client sees. */
+    RejectedException(String code, String reason) {
+        super(code + " " + reason);
+        this.code = code;
+    }
+
+    String code() {
+        return code;
     }
 }

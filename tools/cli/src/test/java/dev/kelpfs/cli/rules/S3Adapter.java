@@ -6,7 +6,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.exception.SdkServiceException;
@@ -16,10 +19,11 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 
 /** Adapter for the Amazon S3 SDK. */
-final class S3Adapter implements ProtocolAdapter {
+final class S3Adapter implements ProtocolAdapter, FileClient {
     /** Operations that modify files, as opposed to only their attributes. */
     static final Set<S3Operation> OPERATIONS = EnumSet.of(
             S3Operation.PUT_OBJECT,
@@ -119,7 +123,9 @@ final class S3Adapter implements ProtocolAdapter {
                             .delete(all -> all.objects(
                                     ObjectIdentifier.builder().key(key).build())));
                     if (deleted.hasErrors())
-                        throw new RejectedException(deleted.errors().toString());
+                        throw new RejectedException(
+                                deleted.errors().getFirst().code(),
+                                deleted.errors().toString());
                 }
                 case RESTORE,
                         APPEND,
@@ -132,9 +138,13 @@ final class S3Adapter implements ProtocolAdapter {
                         DELETE_ABOVE -> throw new IllegalArgumentException(name() + " does not support " + operation);
             }
         } catch (SdkServiceException e) {
-            if (e.statusCode() >= 500) throw new IOException(e);
-            throw new RejectedException(e.getMessage());
+            throw rejection(e);
         }
+    }
+
+    private static RejectedException rejection(SdkServiceException failure) throws IOException {
+        if (failure.statusCode() >= 500) throw new IOException(failure);
+        return new RejectedException(Integer.toString(failure.statusCode()), failure.getMessage());
     }
 
     private void multipartUpload(String bucket, String key) {
@@ -150,6 +160,72 @@ final class S3Adapter implements ProtocolAdapter {
                 .uploadId(id)
                 .multipartUpload(all -> all.parts(
                         CompletedPart.builder().partNumber(1).eTag(tag).build())));
+    }
+
+    S3Client client() {
+        return client;
+    }
+
+    /** Sends a request for the bucket and key of a path. */
+    private static <T> T send(String path, BiFunction<String, String, T> request)
+            throws IOException, RejectedException {
+        String[] names = path.substring(BUCKETS.length()).split("/", 2);
+        try {
+            return request.apply(names[0], names.length > 1 ? names[1] : "");
+        } catch (SdkServiceException e) {
+            throw rejection(e);
+        }
+    }
+
+    @Override
+    public void write(String path, byte[] content) throws Exception {
+        send(
+                path,
+                (bucket, key) ->
+                        client.putObject(request -> request.bucket(bucket).key(key), RequestBody.fromBytes(content)));
+    }
+
+    @Override
+    public byte[] read(String path) throws Exception {
+        return send(
+                path,
+                (bucket, key) -> client.getObjectAsBytes(
+                                request -> request.bucket(bucket).key(key))
+                        .asByteArray());
+    }
+
+    @Override
+    public Map<String, Long> list(String directory) throws Exception {
+        return send(directory, (bucket, key) -> {
+            String prefix = key.isEmpty() ? "" : key + "/";
+            ListObjectsV2Response listing = client.listObjectsV2(
+                    request -> request.bucket(bucket).prefix(prefix).delimiter("/"));
+            Map<String, Long> sizes = new TreeMap<>();
+            listing.contents().forEach(object -> sizes.put(object.key().substring(prefix.length()), object.size()));
+            listing.commonPrefixes()
+                    .forEach(folder -> sizes.put(
+                            folder.prefix()
+                                    .substring(prefix.length(), folder.prefix().length() - 1),
+                            DIRECTORY));
+            // The directory's own marker.
+            sizes.remove("");
+            return sizes;
+        });
+    }
+
+    @Override
+    public void delete(String path) throws Exception {
+        run(Operation.DELETE, path, "");
+    }
+
+    @Override
+    public void rename(String from, String to) throws Exception {
+        run(Operation.MOVE_OVER, from, to);
+    }
+
+    @Override
+    public void copy(String from, String to) throws Exception {
+        run(Operation.COPY_OVER, from, to);
     }
 
     @Override

@@ -1,11 +1,18 @@
 package dev.kelpfs.cli.rules;
 
 import dev.kelpfs.testkit.Await;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.keyverifier.AcceptAllServerKeyVerifier;
 import org.apache.sshd.client.session.ClientSession;
@@ -14,20 +21,23 @@ import org.apache.sshd.sftp.client.SftpClient.CloseableHandle;
 import org.apache.sshd.sftp.client.SftpClient.CopyMode;
 import org.apache.sshd.sftp.client.SftpClient.OpenMode;
 import org.apache.sshd.sftp.client.SftpClientFactory;
+import org.apache.sshd.sftp.common.SftpConstants;
 import org.apache.sshd.sftp.common.SftpException;
 
 /** Adapter for SFTP. */
-final class SftpAdapter implements ProtocolAdapter {
+final class SftpAdapter implements ProtocolAdapter, FileClient {
     private final SshClient ssh = SshClient.setUpDefaultClient();
     private final ClientSession session;
     private final SftpClient files;
 
     SftpAdapter(int port) throws IOException {
+        this(port, AllProtocolsCluster.USER);
+    }
+
+    SftpAdapter(int port, String user) throws IOException {
         ssh.setServerKeyVerifier(AcceptAllServerKeyVerifier.INSTANCE);
         ssh.start();
-        session = ssh.connect(AllProtocolsCluster.USER, "127.0.0.1", port)
-                .verify(Await.MAX_TIMEOUT)
-                .getSession();
+        session = ssh.connect(user, "127.0.0.1", port).verify(Await.MAX_TIMEOUT).getSession();
         session.addPasswordIdentity(AllProtocolsCluster.SECRET);
         session.auth().verify(Await.MAX_TIMEOUT);
         files = SftpClientFactory.instance().createSftpClient(session);
@@ -88,16 +98,108 @@ final class SftpAdapter implements ProtocolAdapter {
                     throw new IllegalArgumentException(name() + " does not support " + operation);
             }
         } catch (SftpException e) {
-            // Clients show this message to their users.
-            if (e.getMessage().contains("General failure")) throw new AssertionError("rejected without a reason", e);
-            throw new RejectedException(e.getStatus() + " " + e.getMessage());
+            throw rejection(e);
+        }
+    }
+
+    private static RejectedException rejection(SftpException failure) {
+        // Clients show this message to their users.
+        if (failure.getMessage().contains("General failure"))
+            throw new AssertionError("rejected without a reason", failure);
+        return new RejectedException(
+                SftpConstants.getStatusName(failure.getStatus()).replace("SSH_FX_", ""), failure.getMessage());
+    }
+
+    private interface Request {
+        void send() throws IOException;
+    }
+
+    /** Sends one request at a time, because the server reuses handles, and the client may close a failed one twice. */
+    private synchronized void send(Request request) throws IOException, RejectedException {
+        try {
+            request.send();
+        } catch (SftpException e) {
+            throw rejection(e);
+        } catch (UncheckedIOException e) {
+            if (e.getCause() instanceof SftpException cause) throw rejection(cause);
+            throw e;
         }
     }
 
     private void write(String path, OpenMode... modes) throws IOException {
+        write(path, Operation.CONTENT.getBytes(StandardCharsets.UTF_8), modes);
+    }
+
+    private void write(String path, byte[] content, OpenMode[] modes) throws IOException {
         try (OutputStream out = files.write(path, modes)) {
-            out.write(Operation.CONTENT.getBytes(StandardCharsets.UTF_8));
+            out.write(content);
         }
+    }
+
+    @Override
+    public void write(String path, byte[] content) throws Exception {
+        send(() -> write(path, content, new OpenMode[] {OpenMode.Write, OpenMode.Create, OpenMode.Truncate}));
+    }
+
+    @Override
+    public void append(String path, byte[] content) throws Exception {
+        send(() -> write(path, content, new OpenMode[] {OpenMode.Write, OpenMode.Append}));
+    }
+
+    @Override
+    public byte[] read(String path) throws Exception {
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        send(() -> {
+            try (InputStream in = files.read(path)) {
+                in.transferTo(content);
+            }
+        });
+        return content.toByteArray();
+    }
+
+    @Override
+    public Map<String, Long> list(String directory) throws Exception {
+        Map<String, Long> sizes = new TreeMap<>();
+        send(() -> {
+            for (SftpClient.DirEntry entry : files.readDir(directory))
+                sizes.put(
+                        entry.getFilename(),
+                        entry.getAttributes().isDirectory()
+                                ? DIRECTORY
+                                : entry.getAttributes().getSize());
+        });
+        sizes.keySet().removeAll(Set.of(".", ".."));
+        return sizes;
+    }
+
+    @Override
+    public void delete(String path) throws Exception {
+        send(() -> {
+            if (files.lstat(path).isDirectory()) files.rmdir(path);
+            else files.remove(path);
+        });
+    }
+
+    @Override
+    public void rename(String from, String to) throws Exception {
+        send(() -> files.rename(from, to, CopyMode.Atomic, CopyMode.Overwrite));
+    }
+
+    @Override
+    public void truncate(String path, long size) throws Exception {
+        send(() -> files.setStat(path, new SftpClient.Attributes().size(size)));
+    }
+
+    @Override
+    public void link(String existing, String path) throws Exception {
+        send(() -> files.link(path, existing, false));
+    }
+
+    @Override
+    public void setModified(String path, Instant time) throws Exception {
+        send(() -> files.setStat(
+                path,
+                new SftpClient.Attributes().accessTime(FileTime.from(time)).modifyTime(FileTime.from(time))));
     }
 
     @Override
