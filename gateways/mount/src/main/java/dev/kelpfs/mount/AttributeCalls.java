@@ -74,9 +74,19 @@ final class AttributeCalls {
 
     void set(FuseRequest request, FuseResponse response) throws IOException {
         Inode node = mount.nodes().get(request.node());
-        long valid = mount.freshness().validNanos(mount.freshness().mark());
         SetAttributes requested = SetAttributes.of(request, mount.now());
-        Optional<OpenInode> open = files.find(node);
+        // Hold the file open, because its last release may be under way and would drop what is staged after it.
+        Optional<OpenInode> open = files.find(node).flatMap(file -> files.reopen(node, file));
+        try {
+            set(node, open, requested, response);
+        } finally {
+            if (open.isPresent()) files.undoReopen(node);
+        }
+    }
+
+    private void set(Inode node, Optional<OpenInode> open, SetAttributes requested, FuseResponse response)
+            throws IOException {
+        long valid = mount.freshness().validNanos(mount.freshness().mark());
         if (requested.size().isPresent()) {
             if (open.isPresent()) open.get().resize(requested.size().getAsLong(), requested.losesPrivileges());
             else valid = resize(node, requested);
@@ -93,7 +103,7 @@ final class AttributeCalls {
                 open.get().change(change -> put(requested, mode, change));
             else valid = Math.min(valid, modify(node, change -> put(requested, mode, change)));
         }
-        if (open.isPresent()) files.onChangedByPath(node, open.get());
+        if (open.isPresent()) files.onChangedByPath(node);
         response.putAttributes(node.attributes(), open.isPresent() && open.get().hasChanges() ? 0 : valid);
     }
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.ChunkManifests;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.client.Placement;
@@ -17,7 +18,10 @@ import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.ForwardingDisk;
 import dev.kelpfs.disk.real.RealDisk;
+import dev.kelpfs.entry.EntryMode;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.filer.cluster.Cluster;
 import dev.kelpfs.filer.cluster.ClusterBuilder;
 import dev.kelpfs.filer.cluster.ClusterRuntime;
@@ -321,6 +325,27 @@ class MountedFilesIT {
             assertThatThrownBy(stale::close).isInstanceOf(IOException.class);
         }
         assertThat(content("/locked")).isEqualTo("24");
+    }
+
+    /** In such a bucket, an empty file is still being committed after its close has returned. */
+    @Test
+    void truncationRightAfterACloseIsKept() throws Exception {
+        Entry.Builder bucket = NewEntries.of(EntryMode.DIRECTORY | 0777, Instant.now())
+                .putExtended("Seaweed-X-Amz-Versioning", ByteString.copyFromUtf8("Enabled"));
+        other.create(EntryName.of("/buckets/versioned").creation(bucket.build()).build());
+        new ClientPrograms(directory)
+                .succeeds(
+                        "perl", "-e", """
+                for my $i (1 .. 100) {
+                    open(my $file, '>', "$ARGV[0]/$i") or die $!;
+                    close($file) or die $!;
+                    truncate("$ARGV[0]/$i", $i) or die $!;
+                    -s "$ARGV[0]/$i" == $i or die "file $i is not extended";
+                }""", mounted.resolve("buckets/versioned").toString());
+
+        FilerFiles files = new FilerFiles(other, List.of());
+        for (Entry file : files.list(EntryPath.parse("/buckets/versioned")).toList())
+            assertThat(file.getAttributes().getFileSize()).hasToString(file.getName());
     }
 
     /** Leaves an append to a file with the content "0" in the spool of an unmounted directory. */

@@ -409,13 +409,6 @@ public final class OpenInode {
         });
     }
 
-    /** Refreshes another open instance of the same file with this instance's entry. */
-    void passTo(OpenInode other) throws IOException {
-        Freshness.Mark mark = mount.freshness().mark();
-        Entry known = locked(file::stored);
-        other.refresh(known, mount.attributes().of(known), mark);
-    }
-
     /**
      * Takes ownership of an unlinked file's chunks. The filer does not delete them; this mount does so after the last
      * close.

@@ -49,6 +49,10 @@ public final class OpenInodes {
         final OpenInode file;
         final Inode node;
         int openCount;
+
+        /** The number of opens so far, each of which may have changed the file. */
+        long opens;
+
         /** True if a commit failed. The file then stays in the table even after the last close. */
         boolean hasFailedCommit;
 
@@ -92,6 +96,7 @@ public final class OpenInodes {
                 return new Opened(new OpenInode(mount, node, entry, readMemory, writeMemory, spool), node);
             });
             opened.openCount++;
+            opened.opens++;
             return opened.file;
         }
     }
@@ -105,6 +110,7 @@ public final class OpenInodes {
             Opened opened = files.get(node.id());
             if (opened == null || opened.file != file) return Optional.empty();
             opened.openCount++;
+            opened.opens++;
             return Optional.of(file);
         }
     }
@@ -133,22 +139,26 @@ public final class OpenInodes {
         evict(opened);
     }
 
-    /**
-     * Called after a file was modified by path. The change is normally committed on close; if the file may already be
-     * closed, it is committed immediately.
-     *
-     * @param file the open file, as looked up before the change
-     */
-    public void onChangedByPath(Inode node, OpenInode file) throws IOException {
+    /** Ends a {@link #reopen} that was not for an application's handle. */
+    public void undoReopen(Inode node) {
+        Opened opened = opened(node);
         synchronized (files) {
-            Opened opened = files.get(node.id());
-            boolean isOpen = opened != null && opened.file == file && !(opened.isAdopted && opened.isClosed);
-            if (isOpen) return;
+            opened.openCount--;
+            if (!isUnused(opened)) return;
         }
-        file.finish(true);
-        Optional<OpenInode> opened = find(node);
-        // A concurrent reopen may have read the entry before the commit.
-        if (opened.isPresent() && opened.get() != file) file.passTo(opened.get());
+        evict(opened);
+    }
+
+    /**
+     * Called after a {@linkplain #reopen reopened} file was modified by path. The change is normally committed on close; if
+     * the file may already be closed, it is committed immediately.
+     */
+    public void onChangedByPath(Inode node) throws IOException {
+        Opened opened = opened(node);
+        synchronized (files) {
+            if (opened.isAdopted ? !opened.isClosed : opened.openCount > 1) return;
+        }
+        opened.file.finish(true);
     }
 
     /**
@@ -279,17 +289,17 @@ public final class OpenInodes {
     }
 
     private void commitAndEvict(Opened opened) {
-        boolean isStored = false;
+        long storedOpens = -1;
         while (true) {
             synchronized (files) {
                 if (!isUnused(opened) || files.get(opened.node.id()) != opened) return;
                 // The file may have been modified by path since the last close.
-                if (isStored || !opened.file.isUnfinished()) {
+                if (storedOpens == opened.opens || !opened.file.isUnfinished()) {
                     files.remove(opened.node.id());
                     break;
                 }
+                storedOpens = opened.opens;
             }
-            isStored = true;
             try {
                 store(opened);
             } catch (IOException e) {
