@@ -13,6 +13,9 @@ import java.io.File;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,8 @@ final class SpaceEfficiency implements Scenario {
     private static final int KEPT_ONE_IN = 10;
     private static final double GOAL = 1.6;
     private static final double GOAL_AFTER_DELETIONS = 1.3;
+
+    private static final Duration MAX_WAIT = Duration.ofHours(6);
 
     private final int objects;
     private final String assignment;
@@ -80,17 +85,28 @@ final class SpaceEfficiency implements Scenario {
     private long settledBytes(Workspace workspace) throws InterruptedException {
         Duration patience = quiet.multipliedBy(3).plusSeconds(10);
         long bytes = -1;
+        long start = Ticker.system().nanos();
         for (long since = Ticker.system().nanos();
                 Ticker.system().since(since).compareTo(patience) < 0;
                 Thread.sleep(500)) {
-            long now = bytes(workspace
-                    .directory()
-                    .toFile()
-                    .listFiles((_, child) -> child.startsWith("data") && !child.contains(".")));
-            if (now != bytes) since = Ticker.system().nanos();
+            File[] directories = Objects.requireNonNull(
+                    workspace.directory().toFile().listFiles((_, child) -> child.matches("data[0-9]+")));
+            long now = bytes(directories);
+            if (now != bytes || isConverting(directories))
+                since = Ticker.system().nanos();
             bytes = now;
+            if (Ticker.system().since(start).compareTo(MAX_WAIT) > 0)
+                throw new IllegalStateException("the volumes are still being converted after " + MAX_WAIT);
         }
         return bytes;
+    }
+
+    /** Returns whether a volume has both replicas and shards. No file grows while the shards are verified. */
+    private static boolean isConverting(File[] directories) {
+        Set<String> names = Stream.of(directories)
+                .flatMap(directory -> Stream.of(Objects.requireNonNull(directory.list())))
+                .collect(Collectors.toSet());
+        return names.stream().anyMatch(name -> name.endsWith(".ecx") && names.contains(name.replace(".ecx", ".dat")));
     }
 
     /** Uses {@link File}, which tolerates files that are deleted during the walk. */
