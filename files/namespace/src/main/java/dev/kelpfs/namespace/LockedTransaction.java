@@ -118,7 +118,7 @@ final class LockedTransaction {
 
     /** Commits the pending steps if they have reached the batch limit. Use only for changes that need not be atomic. */
     void commitIfLarge() throws IOException {
-        if (transaction.size() >= maxSteps) commit();
+        if (transaction.size() >= maxSteps || log.mayPreserveMuch(transaction)) commit();
     }
 
     /**

@@ -222,7 +222,7 @@ final class RenameEventPublisher implements AutoCloseable {
         @Override
         public boolean enter(EntryPath path, Entry entry) throws IOException {
             transaction.announceMove(path.moved(to, from), path, entry, origin);
-            if (++events < EVENTS_PER_TRANSACTION) return true;
+            if (++events < EVENTS_PER_TRANSACTION && !log.mayPreserveMuch(transaction)) return true;
             DirectoryMove checkpoint =
                     move.toBuilder().setAnnounced(path.toString()).build();
             transaction.addToJournal(new StoreChange.Append(Journal.MOVES, number, checkpoint.toByteString()));

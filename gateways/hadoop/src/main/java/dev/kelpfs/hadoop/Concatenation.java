@@ -7,7 +7,6 @@ import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.fs.ModifiedEntry;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
-import dev.kelpfs.wire.kelp.EntryModification;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -87,18 +86,20 @@ final class Concatenation {
                     target,
                     EntryAttributes.withTimes(
                             extended.build(), filer.writes().clock().millis(), -1));
-            for (Part part : parts) changes.deleteKeepingData(part.path);
+            for (Part part : parts) {
+                // The filer must release the manifests itself, because a snapshot or the retention window may need
+                // them.
+                if (!part.manifests.isEmpty() && !WriteAttributes.isRetained(part.file))
+                    changes.put(
+                            part.path,
+                            part.file.toBuilder()
+                                    .clearChunks()
+                                    .addAllChunks(part.chunks)
+                                    .build());
+                changes.deleteKeepingData(part.path);
+            }
             return end;
         });
-        List<FileChunk> unneeded = parts.stream()
-                .filter(part -> !WriteAttributes.isRetained(part.file))
-                .flatMap(part -> part.manifests.stream())
-                .toList();
-        if (unneeded.isEmpty()) return;
-        // Sync first: with relaxed durability, a power loss could otherwise restore the sources without their
-        // manifests.
-        filer.modify(target, EntryModification.newBuilder().setDurable(true));
-        filer.discard(unneeded);
     }
 
     /**

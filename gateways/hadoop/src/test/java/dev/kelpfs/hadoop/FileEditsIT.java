@@ -12,6 +12,7 @@ import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
@@ -143,7 +144,11 @@ class FileEditsIT {
         assertThat(read(whole)).isEqualTo("onetwo");
         try (KelpClient volumes = KelpClient.connect(
                 ClientOptions.of(ServerAddress.parse(client.configuration().getMasters(0))))) {
-            assertThat(volumes.info(ChunkIds.of(manifest).orElseThrow())).isEmpty();
+            Await.until(
+                    "the manifest is deleted",
+                    Await.MAX_TIMEOUT,
+                    () -> volumes.info(ChunkIds.of(manifest).orElseThrow()).isEmpty());
+            assertThat(read(whole)).isEqualTo("onetwo");
         }
     }
 

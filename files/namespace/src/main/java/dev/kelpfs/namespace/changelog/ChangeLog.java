@@ -61,6 +61,7 @@ public final class ChangeLog {
     private static final long MAX_IDLE_NANOS = 1_000_000_000;
 
     private static final int MAX_DISCARDED_UPLOADS = 10_000;
+    private static final int MAX_SNAPSHOT_ROWS = 10_000;
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
     private final EntryStore store;
@@ -347,6 +348,11 @@ public final class ChangeLog {
     /** Returns the retention policy, and makes the transaction fail if another filer changes it first. */
     public RetentionPolicy retention(StoreTransaction transaction) throws IOException {
         return retention.policy(transaction.stored(), transaction.isValidated());
+    }
+
+    /** Returns whether a batch should be committed now, because its commit may add many rows for snapshots. */
+    public boolean mayPreserveMuch(StoreTransaction transaction) throws IOException {
+        return transaction.preservable * retention().maxCoveringSnapshots() >= MAX_SNAPSHOT_ROWS;
     }
 
     /** Starts a transaction. */

@@ -40,6 +40,8 @@ public final class RetentionPolicy {
     private final Map<EntryPath, List<DirectorySnapshot>> snapshots;
     private final Set<Long> snapshotIds;
 
+    private final int maxCoveringSnapshots;
+
     private record Window(EntryPath path, long nanos) {}
 
     private RetentionPolicy(RetentionState state) {
@@ -51,6 +53,14 @@ public final class RetentionPolicy {
                 .toList();
         this.snapshots = state.getSnapshotsList().stream()
                 .collect(Collectors.groupingBy(snapshot -> EntryPath.parse(snapshot.getPath())));
+        Map<EntryPath, List<DirectorySnapshot>> byDirectory = snapshots;
+        this.maxCoveringSnapshots = byDirectory.keySet().stream()
+                .mapToInt(root -> root.stepsFrom(EntryPath.ROOT).stream()
+                        .mapToInt(step ->
+                                byDirectory.getOrDefault(step, List.of()).size())
+                        .sum())
+                .max()
+                .orElse(0);
         this.snapshotIds =
                 state.getSnapshotsList().stream().map(DirectorySnapshot::getId).collect(Collectors.toSet());
     }
@@ -150,6 +160,11 @@ public final class RetentionPolicy {
     /** Returns the existing snapshots that reference data of a held record. */
     public List<Long> pins(DataDeletion held) {
         return held.getSnapshotsList().stream().filter(snapshotIds::contains).toList();
+    }
+
+    /** Returns the highest number of snapshots that cover any one path. */
+    int maxCoveringSnapshots() {
+        return maxCoveringSnapshots;
     }
 
     /** Returns the snapshots by their directory, oldest first. */

@@ -30,6 +30,10 @@ public final class StoreTransaction {
     private final PendingEntries pending;
     private boolean durable;
     private int rows;
+
+    /** How many rows one snapshot may need for the events so far. */
+    long preservable;
+
     final List<StoreChange> changes = new ArrayList<>();
     final List<SubscribeMetadataResponse.Builder> events = new ArrayList<>();
     final List<DataDeletion> unneeded = new ArrayList<>();
@@ -261,6 +265,7 @@ public final class StoreTransaction {
      */
     private void announce(EntryPath path, Origin origin, EventNotification.Builder event) {
         if (path.isBelow(EVENT_FILES) || path.equals(EVENT_FILES)) return;
+        preservable += 1 + event.getOldEntry().getChunksCount();
         event.addAllSignatures(origin.signatures()).setIsFromOtherCluster(origin.fromOtherCluster());
         events.add(SubscribeMetadataResponse.newBuilder()
                 .setDirectory(path.parent().toString())

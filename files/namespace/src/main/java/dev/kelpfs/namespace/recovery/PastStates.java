@@ -94,7 +94,9 @@ final class PastStates {
     }
 
     private boolean covers(EntryPath path) {
-        return path.isWithin(scope.root()) && page.accepts(path) && !isExcluded(path);
+        // An object's versions are stored beside it.
+        boolean isVersion = scope.isInPlace() && (path + "/").startsWith(scope.root() + ".versions/");
+        return (path.isWithin(scope.root()) || isVersion) && page.accepts(path) && !isExcluded(path);
     }
 
     private boolean isExcluded(EntryPath path) {

@@ -12,8 +12,10 @@ import dev.kelpfs.namespace.changelog.HeldJournal;
 import dev.kelpfs.namespace.changelog.RetentionPolicy;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.Journal;
+import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.kelp.ConfigureRetentionRequest;
+import dev.kelpfs.wire.kelp.DirectorySnapshot;
 import dev.kelpfs.wire.kelp.PurgeResponse;
 import dev.kelpfs.wire.kelp.RecoveryStatus;
 import dev.kelpfs.wire.kelp.RecoveryStatusRequest;
@@ -132,15 +134,27 @@ public final class Recovery {
         return state;
     }
 
-    /** Visits all held chunks, including those that held manifests list. */
+    /** Visits the chunks of held records and of the entries that snapshots preserve, with the content of manifests. */
     public void visitHeld(ItemVisitor<FileChunk> visitor) throws IOException {
         metadata.log().awaitCurrent();
         HeldJournal.read(metadata.store(), Journal.HELD, 0, (_, held) -> {
-            for (FileChunk chunk : data.expand(held.getChunksList()))
-                visitor.visit(
-                        chunk.toBuilder().clearCipherKey().clearSseMetadata().build());
+            for (FileChunk chunk : data.expand(held.getChunksList())) visitor.visit(withoutKeys(chunk));
             return true;
         });
+        // Data that was deleted with its chunks kept has no record.
+        for (DirectorySnapshot snapshot : metadata.policy().state().getSnapshotsList()) {
+            Snapshots.visitChanged(metadata.store(), snapshot, path -> {
+                List<FileChunk> chunks = metadata.namespace()
+                        .find(snapshot, path)
+                        .map(Entry::getChunksList)
+                        .orElse(List.of());
+                for (FileChunk chunk : data.expand(chunks)) visitor.visit(withoutKeys(chunk));
+            });
+        }
+    }
+
+    private static FileChunk withoutKeys(FileChunk chunk) {
+        return chunk.toBuilder().clearCipherKey().clearSseMetadata().build();
     }
 
     /**

@@ -40,6 +40,7 @@ final class RestoreBatch {
     private static final long INODE_SPREAD = 0xd6e8feb86659fd93L;
 
     private static final int MAX_ATTEMPTS = 5;
+    private static final int MAX_CHANGES = 10_000;
 
     private final RecoveryStore metadata;
     private final RecoveryData data;
@@ -78,7 +79,7 @@ final class RestoreBatch {
     /**
      * Applies the steps.
      *
-     * @return the job with its new progress
+     * @return the job with its new progress, whose cursor may be before the last step
      * @throws NamespaceException PRECONDITION_FAILED if the job was cancelled or another filer has advanced it
      */
     RestoreJob apply(RestoreJob job) throws NamespaceException, IOException {
@@ -110,9 +111,10 @@ final class RestoreBatch {
         RestoreJobs.requireUnchanged(changes.steps(), job);
         needed.clear();
         used.clear();
-        RestoreJob.Builder progress =
-                job.toBuilder().setCursor(steps.getLast().path().toString());
+        RestoreJob.Builder progress = job.toBuilder();
         for (RestorePlan.Step step : steps) {
+            if (changes.steps().size() >= MAX_CHANGES || metadata.log().mayPreserveMuch(changes.steps())) break;
+            progress.setCursor(step.path().toString());
             try {
                 if (job.getPhase() == Phase.REMOVING) remove(step, changes, progress);
                 else restore(step, changes, held, progress);

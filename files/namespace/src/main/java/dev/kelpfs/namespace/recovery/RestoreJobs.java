@@ -233,7 +233,8 @@ public final class RestoreJobs {
                 for (int bytes = 0; to < plan.steps.size() && to - from < BATCH_ENTRIES && bytes < BATCH_BYTES; to++)
                     bytes += plan.steps.get(to).past().serialized().size();
                 job = new RestoreBatch(metadata, data, scope, plan, plan.steps.subList(from, to)).apply(job);
-                from = to;
+                while (!plan.steps.get(from).path().toString().equals(job.getCursor())) from++;
+                from++;
             }
             cursor = plan.next;
         } while (cursor.isPresent());

@@ -53,6 +53,9 @@ final class RecoveryFixture implements AutoCloseable {
     /** How many more commits succeed before all fail, or negative for all. */
     int commitsUntilCrash = -1;
 
+    /** The most changes in one write to a store. */
+    volatile int maxWrite;
+
     private final Thread owner = Thread.currentThread();
     private final SplittableRandom random = new SplittableRandom(1);
     private final boolean isReplicated;
@@ -82,6 +85,7 @@ final class RecoveryFixture implements AutoCloseable {
                 public void apply(List<StoreChange> changes) throws IOException {
                     if (!isReplicated) beforeWrite();
                     super.apply(changes);
+                    maxWrite = Math.max(maxWrite, changes.size());
                     for (StoreChange change : changes) {
                         if (change instanceof StoreChange.Put put)
                             RestorePlan.ids(put.entry().getChunksList()).forEach(data.pending::remove);

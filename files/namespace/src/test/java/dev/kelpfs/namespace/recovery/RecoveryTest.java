@@ -21,6 +21,7 @@ import dev.kelpfs.namespace.store.Journal;
 import dev.kelpfs.namespace.store.MemoryStore;
 import dev.kelpfs.namespace.store.StoreChange;
 import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.kelp.ConfigureRetentionRequest;
 import dev.kelpfs.wire.kelp.HeldUsage;
 import dev.kelpfs.wire.kelp.RecoveryStatusRequest;
@@ -32,6 +33,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -367,6 +369,31 @@ class RecoveryTest {
         fixture.write("/data/.snapshot/s/one", "a");
         assertThatThrownBy(() -> recovery.snapshots().create(DATA, "s")).hasMessageContaining("would hide");
         assertThat(fixture.files("/data/.snapshot")).isEqualTo(Map.of("/s/one", "a"));
+    }
+
+    @Test
+    void batchesShrinkWithTheRowsThatSnapshotsNeed() throws Exception {
+        String content = "x".repeat(200);
+        for (int i = 0; i < 12; i++) fixture.write("/data/from/f" + i, content);
+        for (int i = 0; i < 20; i++) recovery.snapshots().create(DATA, "s" + i);
+        Map<String, String> files = fixture.files("/data");
+        fixture.maxWrite = 0;
+        namespace.rename(DATA.child("from"), DATA.child("to"), Origin.LOCAL);
+        other.log.moves().awaitNone(DATA);
+        fixture.restore(
+                RestoreRequest.newBuilder().setPath("/data").setSnapshot("s0").setRemoveNewer(true));
+        assertThat(fixture.files("/data")).isEqualTo(files);
+        assertThat(fixture.maxWrite).isLessThan(20_000);
+    }
+
+    @Test
+    void dataThatOnlySnapshotReferencesIsListedWithoutRecord() throws Exception {
+        fixture.write("/data/one", "a");
+        recovery.snapshots().create(DATA, "s");
+        namespace.delete(DATA.child("one"), DeleteOptions.DEFAULT.keepingData());
+        List<FileChunk> held = new ArrayList<>();
+        recovery.visitHeld(held::add);
+        assertThat(held).hasSize(1);
     }
 
     @Test

@@ -44,7 +44,7 @@ public final class BucketWalk {
             };
             boolean isEnd = new KeyWalk(
                             objects.files(), objects.hasVersions(bucket), () -> PAGE_SIZE + 1 - page.size(), collector)
-                    .visit(objects.bucket(bucket), last);
+                    .visit(objects.bucket(bucket), "", last);
             for (Found each : page) {
                 ObjectAddress address = new ObjectAddress(bucket, each.key);
                 visitor.visit(

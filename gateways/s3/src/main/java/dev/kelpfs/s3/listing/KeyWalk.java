@@ -4,6 +4,7 @@ import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameOrder;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.entry.SnapshotPaths;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.object.KeyLocation;
 import dev.kelpfs.filesystem.object.PlainObjects;
@@ -74,12 +75,13 @@ final class KeyWalk {
     /**
      * Visits all keys starting at the given one.
      *
+     * @param prefix the listing's prefix; snapshots are entered only if it leads into them, since it is what was authorized
      * @param from the first key, which need not exist
      * @return false if the visitor stopped the walk
      */
-    boolean visit(EntryPath bucket, String from) throws IOException {
+    boolean visit(EntryPath bucket, String prefix, String from) throws IOException {
         try {
-            return new Level(bucket, "").visit(from);
+            return new Level(bucket, "", prefix).visit(from);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -91,10 +93,13 @@ final class KeyWalk {
         /** Prefix of all keys in this directory; ends with a slash unless it is empty. */
         private final String start;
 
+        private final String prefix;
+
         private final PriorityQueue<Folder> pending =
                 new PriorityQueue<>(Comparator.comparing(folder -> folder.name + "/", NameOrder.BY_BYTES));
 
-        Level(EntryPath directory, String start) {
+        Level(EntryPath directory, String start, String prefix) {
+            this.prefix = prefix;
             this.directory = directory;
             this.start = start;
         }
@@ -131,7 +136,12 @@ final class KeyWalk {
         private Optional<Entry> folder(String name) throws IOException {
             boolean isValid =
                     !name.isEmpty() && name.getBytes(StandardCharsets.UTF_8).length <= EntryPath.MAX_NAME_BYTES;
-            return isValid ? files.find(directory.child(name)).filter(EntryMode::isDirectory) : Optional.empty();
+            return isValid
+                    ? files.find(directory.child(name))
+                            .filter(EntryMode::isDirectory)
+                            .filter(found -> !found.containsExtended(SnapshotPaths.MARKER)
+                                    || prefix.startsWith(start + name + "/"))
+                    : Optional.empty();
         }
 
         private boolean take(Entry entry, VersionedNames names) {
@@ -179,7 +189,7 @@ final class KeyWalk {
         }
 
         private boolean open(Folder folder) throws IOException {
-            Level child = new Level(directory.child(folder.name), start + folder.name + "/");
+            Level child = new Level(directory.child(folder.name), start + folder.name + "/", prefix);
             if (folder.from.isEmpty()) {
                 Optional<Entry> marker = PlainObjects.at(folder.entry, true);
                 Optional<Entry> versions = isVersioned ? child.folder(VersionFolder.SUFFIX) : Optional.empty();

@@ -49,7 +49,7 @@ record ListingPage(List<Item> items, boolean isTruncated) {
                 Optional<StoredObject> latest = objects.latest(new ObjectAddress(bucket, key), object, versions);
                 return latest.isEmpty() || collector.take(latest.get());
             });
-            if (walk.visit(objects.bucket(bucket), from)) break;
+            if (walk.visit(objects.bucket(bucket), query.groups().prefix(), from)) break;
         }
         return new ListingPage(collector.items, collector.isTruncated);
     }

@@ -61,7 +61,7 @@ record VersionPage(List<Item> items, boolean isTruncated) {
             String from = collector.from;
             // A common prefix ends the walk; the next walk starts after all keys with that prefix.
             if (new KeyWalk(objects.files(), isVersioned, collector::sizeHint, collector::take)
-                    .visit(objects.bucket(bucket), from)) break;
+                    .visit(objects.bucket(bucket), query.groups().prefix(), from)) break;
         }
         return new VersionPage(collector.items, collector.isTruncated);
     }

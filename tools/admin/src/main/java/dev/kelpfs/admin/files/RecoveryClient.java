@@ -121,7 +121,8 @@ public final class RecoveryClient {
 
     /** Visits the chunks that are held although no entry references them, with the content of their manifests. */
     public void visitHeld(Visitor<FileChunk> visitor) throws IOException {
-        if (statusIfSupported().getHeldCount() == 0) return;
+        RecoveryStatus status = statusIfSupported();
+        if (status.getHeldCount() == 0 && status.getState().getSnapshotsCount() == 0) return;
         stream(
                 "listing of held data",
                 stub -> stub.listHeld(ListHeldRequest.getDefaultInstance()),

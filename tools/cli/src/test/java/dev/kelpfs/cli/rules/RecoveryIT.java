@@ -126,13 +126,18 @@ class RecoveryIT {
         shell("fs.snapshot.create -name=one /buckets/shots");
         http.run(Operation.DELETE, "/buckets/shots/open/file", "");
 
-        ProtocolAdapter s3 = cluster.protocols().stream()
+        S3Adapter s3 = cluster.protocols().stream()
                 .filter(S3Adapter.class::isInstance)
+                .map(S3Adapter.class::cast)
                 .findFirst()
                 .orElseThrow();
         shell("fs.snapshot.create -name=inner /buckets/shots/nested");
         s3.run(Operation.DELETE, "/buckets/shots/nested/file", "");
         assertThat(read(s3, "/buckets/shots/nested/.snapshot/inner/file")).isEqualTo(Operation.CONTENT);
+
+        assertThat(s3.keys("shots", ".snapshot/one/open/", "")).containsExactly(".snapshot/one/open/file");
+        for (String after : List.of(".snapshot/one/", ".snapshot-"))
+            assertThat(s3.keys("shots", "", after)).containsExactly("recent/file", "secret/file");
 
         String shown = "/buckets/shots/.snapshot/one/";
         for (ProtocolAdapter protocol : cluster.protocols()) {

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -231,5 +232,15 @@ final class S3Adapter implements ProtocolAdapter, FileClient {
     @Override
     public void close() {
         client.close();
+    }
+
+    /** Returns the first keys with a prefix after the given one. */
+    List<String> keys(String bucket, String prefix, String after) {
+        return client
+                .listObjectsV2(request -> request.bucket(bucket).prefix(prefix).startAfter(after))
+                .contents()
+                .stream()
+                .map(object -> object.key())
+                .toList();
     }
 }
