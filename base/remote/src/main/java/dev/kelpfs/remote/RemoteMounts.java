@@ -1,5 +1,6 @@
 package dev.kelpfs.remote;
 
+import com.google.protobuf.ByteString;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.RemoteEntry;
 import dev.kelpfs.wire.remote.RemoteStorageLocation;
@@ -97,13 +98,16 @@ public final class RemoteMounts {
 
     /** Returns the location of a file's object, even if the file was renamed. */
     public Optional<Location> locate(String path, Entry file) {
-        String known = file.getExtendedMap().containsKey(OBJECT_ATTRIBUTE)
-                ? file.getExtendedMap().get(OBJECT_ATTRIBUTE).toStringUtf8()
-                : "";
+        String known = objectOf(file);
         int slash = known.indexOf('/');
         if (slash <= 0) return locate(path);
         return Optional.of(new Location(
                 file.getRemoteEntry().getStorageName(), known.substring(0, slash), known.substring(slash + 1)));
+    }
+
+    /** Returns a file's {@link #OBJECT_ATTRIBUTE}, or an empty string if it has none. */
+    public static String objectOf(Entry file) {
+        return file.getExtendedOrDefault(OBJECT_ATTRIBUTE, ByteString.EMPTY).toStringUtf8();
     }
 
     /**

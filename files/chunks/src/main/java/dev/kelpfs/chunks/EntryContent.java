@@ -35,6 +35,11 @@ public final class EntryContent {
         return remoteIsNewer ? Math.max(size, entry.getRemoteEntry().getRemoteSize()) : size;
     }
 
+    /** Like {@link #size}, but also covers inline content that is longer than the size attribute. */
+    public static long storedSize(Entry entry) {
+        return Math.max(size(entry), entry.getContent().size());
+    }
+
     /** Returns whether the content exists only in remote storage, and so must be fetched before a partial update. */
     public static boolean isRemoteOnly(Entry entry) {
         return entry.getChunksCount() == 0

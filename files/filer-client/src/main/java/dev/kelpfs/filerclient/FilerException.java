@@ -243,4 +243,9 @@ public final class FilerException extends IOException implements Rejection {
             default -> Reason.REJECTED;
         };
     }
+
+    /** Returns whether no filer responded, so that a later attempt may succeed. */
+    public boolean isUnanswered() {
+        return reason == Reason.UNREACHABLE || reason == Reason.OUTCOME_UNKNOWN;
+    }
 }

@@ -8,7 +8,6 @@ import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.sync.follow.ChangeFollower;
 import dev.kelpfs.sync.follow.ChangeQueue;
 import dev.kelpfs.sync.follow.Follower;
-import dev.kelpfs.sync.follow.FollowerStatus;
 import dev.kelpfs.sync.follow.OffsetStore;
 import dev.kelpfs.sync.follow.QueueFollower;
 import dev.kelpfs.sync.follow.Scope;
@@ -24,9 +23,9 @@ import java.util.stream.Stream;
 
 /**
  * Copies a filer's files to a sink: first all existing files, then every change until closed. Directories that contain
- * credentials are excluded. Thread-safe.
+ * credentials are excluded.
  */
-public final class Backup implements AutoCloseable {
+public final class Backup {
     private static final int PARALLELISM = 32;
 
     /**
@@ -55,11 +54,7 @@ public final class Backup implements AutoCloseable {
         }
     }
 
-    private final ChangeFollower follower;
-
-    private Backup(ChangeFollower follower) {
-        this.follower = follower;
-    }
+    private Backup() {}
 
     /**
      * Starts a backup.
@@ -68,7 +63,7 @@ public final class Backup implements AutoCloseable {
      * @throws IOException if it cannot start, including if the sink does not hold the expected backup or rejects all
      *     files
      */
-    public static Backup start(
+    public static Follower start(
             FilerClient filer, Sink sink, Options options, InstantSource clock, Ticker ticker, RandomGenerator random)
             throws IOException {
         sink.check();
@@ -76,8 +71,8 @@ public final class Backup implements AutoCloseable {
         OffsetStore offsets =
                 new OffsetStore(filer, offsetKey(filer, scope.directory(), sink, options.startsFresh, random));
         if (options.from.isPresent()) offsets.setOffset(EpochNanos.of(options.from.get()));
-        return new Backup(ChangeFollower.start(
-                new ChangeFollower.Options(
+        return ChangeFollower.start(
+                new Follower.Options(
                         scope.directory(),
                         sink.address(),
                         "backup_" + sink.name(),
@@ -89,7 +84,7 @@ public final class Backup implements AutoCloseable {
                 target(filer, scope, sink, options, EpochNanos.now(clock), ticker),
                 offsets,
                 clock,
-                ticker));
+                ticker);
     }
 
     /**
@@ -99,21 +94,27 @@ public final class Backup implements AutoCloseable {
      * @param queue the queue, which the caller must close after the follower
      * @param options the options, without a start time, because the queue tracks the position
      */
-    public static QueueFollower startFromQueue(
+    public static Follower startFromQueue(
             FilerClient filer, ChangeQueue queue, Sink sink, Options options, Ticker ticker) throws IOException {
         sink.check();
         Scope scope = scope(filer, options);
         OffsetStore failures = new OffsetStore(filer, ByteString.copyFromUtf8("replicate." + sink.address()));
         // Always copy the file's current state, because a queued message may refer to data that has since been deleted.
         BackupTarget target = target(filer, scope, sink, options, Long.MAX_VALUE, ticker);
-        return QueueFollower.start(queue, filer, target, sink.address(), scope, failures, PARALLELISM, ticker);
+        return QueueFollower.start(
+                new Follower.Options(queue.name(), sink.address(), "filer.replicate", 0, scope, 0, PARALLELISM),
+                queue,
+                filer,
+                target,
+                failures,
+                ticker);
     }
 
     private static Scope scope(FilerClient filer, Options options) throws IOException {
-        String buckets = filer.configuration().getDirBuckets();
+
         List<String> excluded =
                 Stream.concat(options.excluded.stream(), Scope.SECRETS.stream()).toList();
-        return new Scope(options.directory, excluded, buckets.isEmpty() ? "/buckets" : buckets);
+        return Scope.of(filer, options.directory, excluded);
     }
 
     private static BackupTarget target(
@@ -147,19 +148,5 @@ public final class Backup implements AutoCloseable {
      */
     static ByteString offsetKey(String directory, Sink sink) {
         return ByteString.copyFromUtf8("backup." + directory + " " + sink.address());
-    }
-
-    /** Returns the follower that applies the changes. */
-    public Follower follower() {
-        return follower;
-    }
-
-    public FollowerStatus status() {
-        return follower.status();
-    }
-
-    @Override
-    public void close() {
-        follower.close();
     }
 }

@@ -4,7 +4,6 @@ import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.core.ByteRate;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
-import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.sync.follow.Change;
 import dev.kelpfs.sync.follow.Change.Located;
 import dev.kelpfs.sync.follow.ChangeTarget;
@@ -55,9 +54,7 @@ final class BackupTarget implements ChangeTarget {
 
     @Override
     public boolean isOutage(IOException failure) {
-        return sink.isOutage(failure)
-                || (failure instanceof FilerException filer
-                        && (filer.reason() == Reason.UNREACHABLE || filer.reason() == Reason.OUTCOME_UNKNOWN));
+        return sink.isOutage(failure) || (failure instanceof FilerException filer && filer.isUnanswered());
     }
 
     @Override

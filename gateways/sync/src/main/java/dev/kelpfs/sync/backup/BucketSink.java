@@ -1,8 +1,10 @@
 package dev.kelpfs.sync.backup;
 
+import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.remote.ObjectUpload;
 import dev.kelpfs.remote.RemoteObject;
 import dev.kelpfs.remote.RemoteStorage;
+import dev.kelpfs.remote.RemoteStorage.Content;
 import dev.kelpfs.remote.RemoteStorages;
 import dev.kelpfs.remote.StorageUnavailableException;
 import dev.kelpfs.wire.filer.Entry;
@@ -65,7 +67,7 @@ final class BucketSink implements Sink {
     public boolean has(String path, Entry entry) throws IOException {
         Optional<RemoteObject> object = storage.find(bucket, prefix + path);
         return object.isPresent()
-                && object.get().bytes() == Sink.size(entry)
+                && object.get().bytes() == EntryContent.storedSize(entry)
                 && object.get().modifiedEpochSeconds() > entry.getAttributes().getMtime();
     }
 
@@ -75,8 +77,8 @@ final class BucketSink implements Sink {
                 storage,
                 bucket,
                 prefix + path,
-                content::open,
-                Sink.size(entry),
+                content,
+                EntryContent.storedSize(entry),
                 entry.getAttributes().getMime());
     }
 

@@ -1,10 +1,12 @@
 package dev.kelpfs.sync.backup;
 
+import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.disk.DeviceErrorException;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.disk.DiskFullException;
+import dev.kelpfs.remote.RemoteStorage.Content;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.io.InputStream;
@@ -79,7 +81,7 @@ public final class LocalSink implements Sink {
         Path file = root.resolve(path);
         return disk.exists(file)
                 && !disk.isDirectory(file)
-                && disk.size(file) == Sink.size(entry)
+                && disk.size(file) == EntryContent.storedSize(entry)
                 && disk.modifiedEpochSeconds(file) == entry.getAttributes().getMtime();
     }
 
@@ -96,7 +98,7 @@ public final class LocalSink implements Sink {
         boolean isComplete = false;
         try {
             try (DiskFile file = disk.open(temporary, Open.CREATE_NEW);
-                    InputStream in = content.open(0, Sink.size(entry))) {
+                    InputStream in = content.open(0, EntryContent.storedSize(entry))) {
                 // Set the permissions first, so that the content is never readable by anyone who cannot read the
                 // original.
                 disk.setPermissions(temporary, permissions(entry, 0600));

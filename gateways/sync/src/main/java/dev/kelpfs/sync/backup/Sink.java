@@ -1,9 +1,8 @@
 package dev.kelpfs.sync.backup;
 
-import dev.kelpfs.chunks.EntryContent;
+import dev.kelpfs.remote.RemoteStorage.Content;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.random.RandomGenerator;
 
 /**
@@ -11,17 +10,6 @@ import java.util.random.RandomGenerator;
  * {@code .} or {@code ..} components. Thread-safe; calls may block.
  */
 public interface Sink extends AutoCloseable {
-    /** The content of a file, which may be read more than once. */
-    @FunctionalInterface
-    interface Content {
-        /** Opens a range. The stream yields exactly {@code length} bytes or fails. */
-        InputStream open(long offset, long length) throws IOException;
-    }
-
-    /** Returns a file's size in bytes. */
-    static long size(Entry file) {
-        return Math.max(EntryContent.size(file), file.getContent().size());
-    }
 
     /** Returns the sink type, as SeaweedFS names it: {@code local}, {@code s3} or {@code azure}. */
     String name();

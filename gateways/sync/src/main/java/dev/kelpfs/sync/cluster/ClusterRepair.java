@@ -1,6 +1,6 @@
 package dev.kelpfs.sync.cluster;
 
-import dev.kelpfs.core.ByteRate;
+import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.sync.cluster.ClusterSync.Limits;
 import dev.kelpfs.sync.cluster.ClusterSync.Side;
@@ -10,7 +10,6 @@ import dev.kelpfs.sync.follow.ChangeTarget;
 import dev.kelpfs.sync.follow.ChangeTarget.NotYetException;
 import dev.kelpfs.sync.follow.Scope;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.GetFilerConfigurationResponse;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -50,7 +49,7 @@ public final class ClusterRepair implements AutoCloseable {
      *
      * @param target applies this cluster's changes to the other cluster
      */
-    private record Source(Scope scope, LocalChanges changes, ChunkReplicator replicator, ChangeTarget target) {}
+    private record Source(Scope scope, LocalChanges changes, ChangeTarget target) {}
 
     private final Source fromA;
     private final Optional<Source> fromB;
@@ -84,65 +83,35 @@ public final class ClusterRepair implements AutoCloseable {
             Ticker ticker,
             BiConsumer<String, IOException> failed)
             throws IOException, InterruptedException {
-        GetFilerConfigurationResponse configA = a.filer().configuration();
-        GetFilerConfigurationResponse configB = b.filer().configuration();
-        Scope scopeA = ClusterSync.scope(a, configA);
-        Scope scopeB = ClusterSync.scope(b, configB);
+        Direction toB = Direction.of(a, b);
+        Direction toA = Direction.of(b, a);
         Set<String> pathsA = new HashSet<>();
         Set<String> pathsB = new HashSet<>();
         for (Item item : items) {
             pathsA.add(item.path);
-            pathsB.add(scopeA.pathBelow(b.directory(), item.path));
+            pathsB.add(toB.scope().pathBelow(b.directory(), item.path));
         }
         // In one-way mode, B's own changes are irrelevant, so its log is not read.
         LocalChanges changesA =
-                new LocalChanges(a.filer(), scopeA.prefix(), configB.getSignature(), 0, pathsA::contains);
+                new LocalChanges(a.filer(), toB.scope().prefix(), toB.targetSignature(), 0, pathsA::contains);
         LocalChanges changesB = new LocalChanges(
                 b.filer(),
-                scopeB.prefix(),
-                configA.getSignature(),
+                toA.scope().prefix(),
+                toA.targetSignature(),
                 isBidirectional ? 0 : b.filer().latestChangeNanos(),
                 pathsB::contains);
         changesA.refresh();
         changesB.refresh();
-        long now = ClusterSync.nanos(clock.instant());
-        Direction toB = new Direction(
-                a.name() + " -> " + b.name(),
-                scopeA,
-                scopeB,
-                configA.getSignature(),
-                configB.getSignature(),
-                b.appliesDeletions());
-        Direction toA = new Direction(
-                b.name() + " -> " + a.name(),
-                scopeB,
-                scopeA,
-                configB.getSignature(),
-                configA.getSignature(),
-                a.appliesDeletions());
-        Source fromA = source(toB, a, b, changesA, changesB, limits, now, ticker);
+        long now = EpochNanos.now(clock);
+        Source fromA = new Source(
+                toB.scope(), changesA, new ClusterTarget(toB, a.filer(), b.filer(), changesB, limits, now, ticker));
         Optional<Source> fromB = isBidirectional
-                ? Optional.of(source(toA, b, a, changesB, changesA, limits, now, ticker))
+                ? Optional.of(new Source(
+                        toA.scope(),
+                        changesB,
+                        new ClusterTarget(toA, b.filer(), a.filer(), changesA, limits, now, ticker)))
                 : Optional.empty();
         return new ClusterRepair(fromA, fromB, limits.changes(), now, failed);
-    }
-
-    private static Source source(
-            Direction direction,
-            Side from,
-            Side to,
-            LocalChanges sourceChanges,
-            LocalChanges targetChanges,
-            Limits limits,
-            long now,
-            Ticker ticker) {
-        ChunkReplicator replicator = new ChunkReplicator(
-                from.filer(), to.filer(), limits.chunks(), new ByteRate(limits.bytesPerSecond(), ticker));
-        return new Source(
-                direction.scope(),
-                sourceChanges,
-                replicator,
-                new ClusterTarget(direction, from.filer(), to.filer(), targetChanges, replicator, now, ticker));
     }
 
     /** Repairs the given paths, in which each directory must precede its contents. */
@@ -213,7 +182,7 @@ public final class ClusterRepair implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
-        fromA.replicator.close();
-        fromB.ifPresent(source -> source.replicator.close());
+        fromA.target.close();
+        fromB.ifPresent(source -> source.target.close());
     }
 }

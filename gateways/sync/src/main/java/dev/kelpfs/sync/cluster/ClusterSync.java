@@ -1,7 +1,6 @@
 package dev.kelpfs.sync.cluster;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.core.ByteRate;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.filerclient.FilerClient;
@@ -9,8 +8,6 @@ import dev.kelpfs.sync.follow.ChangeFollower;
 import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.sync.follow.FollowerStatus;
 import dev.kelpfs.sync.follow.OffsetStore;
-import dev.kelpfs.sync.follow.Scope;
-import dev.kelpfs.wire.filer.GetFilerConfigurationResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -59,10 +56,7 @@ public final class ClusterSync implements AutoCloseable {
      */
     public record Limits(int changes, int chunks, long bytesPerSecond) {}
 
-    /** The components of one running replication direction. */
-    private record Running(ChangeFollower follower, ChunkReplicator replicator) {}
-
-    private final List<Running> directions = new ArrayList<>();
+    private final List<Follower> directions = new ArrayList<>();
 
     private ClusterSync() {}
 
@@ -81,17 +75,15 @@ public final class ClusterSync implements AutoCloseable {
             Ticker ticker,
             RandomGenerator random)
             throws IOException {
-        GetFilerConfigurationResponse configA = a.filer.configuration();
-        GetFilerConfigurationResponse configB = b.filer.configuration();
-        if (configA.getSignature() == configB.getSignature()) {
+        if (a.filer.configuration().getSignature() == b.filer.configuration().getSignature()) {
             throw new IOException(
                     a.name + " and " + b.name + " share the same metadata store; there is nothing to replicate");
         }
         ClusterSync sync = new ClusterSync();
         boolean isStarted = false;
         try {
-            sync.follow(a, configA, b, configB, limits, clock, ticker, random);
-            if (isBidirectional) sync.follow(b, configB, a, configA, limits, clock, ticker, random);
+            sync.follow(a, b, limits, clock, ticker, random);
+            if (isBidirectional) sync.follow(b, a, limits, clock, ticker, random);
             isStarted = true;
             return sync;
         } finally {
@@ -99,54 +91,30 @@ public final class ClusterSync implements AutoCloseable {
         }
     }
 
-    private void follow(
-            Side from,
-            GetFilerConfigurationResponse sourceConfig,
-            Side to,
-            GetFilerConfigurationResponse targetConfig,
-            Limits limits,
-            InstantSource clock,
-            Ticker ticker,
-            RandomGenerator random)
+    private void follow(Side from, Side to, Limits limits, InstantSource clock, Ticker ticker, RandomGenerator random)
             throws IOException {
-        Scope scope = scope(from, sourceConfig);
-        String name = from.name + " -> " + to.name;
-        Direction direction = new Direction(
-                name,
-                scope,
-                scope(to, targetConfig),
-                sourceConfig.getSignature(),
-                targetConfig.getSignature(),
-                to.appliesDeletions);
-        OffsetStore offsets = new OffsetStore(to.filer, offsetKey(from.directory, sourceConfig.getSignature()));
-        if (from.from.isPresent()) offsets.setOffset(nanos(from.from.get()));
+        Direction direction = Direction.of(from, to);
+        OffsetStore offsets = new OffsetStore(to.filer, offsetKey(from.directory, direction.sourceSignature()));
+        if (from.from.isPresent()) offsets.setOffset(EpochNanos.of(from.from.get()));
         long earliest = offsets.earliestNanos();
         LocalChanges localChanges = new LocalChanges(
                 to.filer,
-                new Scope(to.directory, List.of(), "/").prefix(),
-                sourceConfig.getSignature(),
+                direction.target().prefix(),
+                direction.sourceSignature(),
                 earliest == 0 ? offsets.firstCopyNanos("target", to.filer) : earliest,
                 path -> true);
-        ChunkReplicator replicator =
-                new ChunkReplicator(from.filer, to.filer, limits.chunks, new ByteRate(limits.bytesPerSecond, ticker));
-        ClusterTarget target = new ClusterTarget(
-                direction, from.filer, to.filer, localChanges, replicator, nanos(clock.instant()), ticker);
-        ChangeFollower.Options options = new ChangeFollower.Options(
+
+        ClusterTarget target =
+                new ClusterTarget(direction, from.filer, to.filer, localChanges, limits, EpochNanos.now(clock), ticker);
+        Follower.Options options = new Follower.Options(
                 from.name,
                 to.name,
                 "syncFrom_" + from.name + "_To_" + to.name,
                 random.nextInt(1, Integer.MAX_VALUE),
-                scope,
-                targetConfig.getSignature(),
+                direction.scope(),
+                direction.targetSignature(),
                 limits.changes);
-        directions.add(
-                new Running(ChangeFollower.start(options, from.filer, target, offsets, clock, ticker), replicator));
-    }
-
-    /** Returns the part of one side's namespace that is replicated. */
-    static Scope scope(Side side, GetFilerConfigurationResponse configuration) {
-        String buckets = configuration.getDirBuckets();
-        return new Scope(side.directory, side.excluded, buckets.isEmpty() ? "/buckets" : buckets);
+        directions.add(ChangeFollower.start(options, from.filer, target, offsets, clock, ticker));
     }
 
     /** Returns the offset key: the directory, omitted for the root, followed by the signature as 4 big-endian bytes. */
@@ -156,26 +124,19 @@ public final class ClusterSync implements AutoCloseable {
                 ByteString.copyFrom(ByteBuffer.allocate(Integer.BYTES).putInt(0, signature)));
     }
 
-    static long nanos(Instant time) {
-        return EpochNanos.of(time);
-    }
-
     /** Returns the follower for each replication direction. */
     public List<Follower> followers() {
-        return directions.stream().<Follower>map(Running::follower).toList();
+        return List.copyOf(directions);
     }
 
     /** Returns the status of each replication direction. */
     public List<FollowerStatus> status() {
-        return directions.stream().map(each -> each.follower.status()).toList();
+        return directions.stream().map(Follower::status).toList();
     }
 
     /** Stops both directions and stores their offsets. */
     @Override
     public void close() {
-        for (Running each : directions) {
-            each.follower.close();
-            each.replicator.close();
-        }
+        directions.forEach(Follower::close);
     }
 }

@@ -1,5 +1,6 @@
 package dev.kelpfs.sync.cluster;
 
+import dev.kelpfs.core.ByteRate;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.Ticker;
@@ -8,6 +9,7 @@ import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.sync.cluster.ChunkReplicator.CopyResult;
+import dev.kelpfs.sync.cluster.ClusterSync.Limits;
 import dev.kelpfs.sync.follow.Change;
 import dev.kelpfs.sync.follow.Change.Located;
 import dev.kelpfs.sync.follow.ChangeTarget;
@@ -38,7 +40,6 @@ import org.slf4j.LoggerFactory;
 final class ClusterTarget implements ChangeTarget {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterTarget.class);
     private static final int MAX_ATTEMPTS = 20;
-    private static final Set<Reason> OUTAGE = EnumSet.of(Reason.UNREACHABLE, Reason.OUTCOME_UNKNOWN);
     private static final Set<Reason> CHANGED = EnumSet.of(Reason.ALREADY_EXISTS, Reason.PRECONDITION_FAILED);
 
     private final Direction direction;
@@ -60,14 +61,15 @@ final class ClusterTarget implements ChangeTarget {
             FilerClient source,
             FilerClient target,
             LocalChanges localChanges,
-            ChunkReplicator replicator,
+            Limits limits,
             long startNanos,
             Ticker ticker) {
         this.direction = direction;
         this.source = source;
         this.target = target;
         this.localChanges = localChanges;
-        this.replicator = replicator;
+        this.replicator =
+                new ChunkReplicator(source, target, limits.chunks(), new ByteRate(limits.bytesPerSecond(), ticker));
         this.buckets = new TargetBuckets(direction, source, target, ticker);
         this.serverKey = new ServerKeyFile(direction, source, target);
         this.startNanos = startNanos;
@@ -75,7 +77,7 @@ final class ClusterTarget implements ChangeTarget {
 
     @Override
     public boolean isOutage(IOException failure) {
-        return failure instanceof FilerException filer && OUTAGE.contains(filer.reason());
+        return failure instanceof FilerException filer && filer.isUnanswered();
     }
 
     @Override
@@ -328,5 +330,10 @@ final class ClusterTarget implements ChangeTarget {
         if (!wins)
             LOG.info("{}: conflict on {}; keeping the target's change, which is later", direction.name(), sourcePath);
         return !wins;
+    }
+
+    @Override
+    public void close() {
+        replicator.close();
     }
 }

@@ -25,13 +25,8 @@ public record Difference(Kind kind, String path, Optional<Entry> a, Optional<Ent
     /** Compares two entries with the same name that are both files or both directories. */
     static Optional<Kind> between(Entry a, Entry b) {
         if (a.getIsDirectory()) return Optional.empty();
-        if (size(a) != size(b)) return Optional.of(Kind.SIZE_MISMATCH);
+        if (EntryContent.storedSize(a) != EntryContent.storedSize(b)) return Optional.of(Kind.SIZE_MISMATCH);
         if (a.getContent().equals(b.getContent()) && !a.getContent().isEmpty()) return Optional.empty();
         return EntryContent.etag(a).equals(EntryContent.etag(b)) ? Optional.empty() : Optional.of(Kind.ETAG_MISMATCH);
-    }
-
-    /** Returns the file size in bytes. */
-    public static long size(Entry file) {
-        return Math.max(EntryContent.size(file), file.getContent().size());
     }
 }

@@ -1,7 +1,9 @@
 package dev.kelpfs.sync.cluster;
 
+import dev.kelpfs.sync.cluster.ClusterSync.Side;
 import dev.kelpfs.sync.follow.Change;
 import dev.kelpfs.sync.follow.Scope;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,6 +20,17 @@ record Direction(
         String name, Scope scope, Scope target, int sourceSignature, int targetSignature, boolean appliesDeletions) {
     String targetPath(String sourcePath) {
         return scope.pathBelow(target.directory(), sourcePath);
+    }
+
+    /** Returns the direction from one side to the other, whose filers are asked for their settings. */
+    static Direction of(Side from, Side to) throws IOException {
+        return new Direction(
+                from.name() + " -> " + to.name(),
+                Scope.of(from.filer(), from.directory(), from.excluded()),
+                Scope.of(to.filer(), to.directory(), to.excluded()),
+                from.filer().configuration().getSignature(),
+                to.filer().configuration().getSignature(),
+                to.appliesDeletions());
     }
 
     /** Returns the signatures to attach to a change when it is applied at the target. */

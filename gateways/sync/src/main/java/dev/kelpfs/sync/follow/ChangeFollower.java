@@ -13,9 +13,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,45 +24,15 @@ import org.slf4j.LoggerFactory;
  * <p>Delivery is at least once: the stored offset advances only after changes have been applied or recorded as failed,
  * so a restart may replay a few. The follower waits while the source or the target is unreachable. Thread-safe.
  */
-public final class ChangeFollower implements Follower, AutoCloseable {
+public final class ChangeFollower extends Follower {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeFollower.class);
     private static final Duration RECONNECT_BACKOFF = Duration.ofSeconds(1);
     private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
     private static final int TICKS_PER_SAVE = 3;
     private static final int TICKS_PER_REPORT = 60;
 
-    /**
-     * Follower settings.
-     *
-     * @param source source label for logs and status, such as a filer address
-     * @param target target label for logs and status
-     * @param clientName name under which the filer lists this follower
-     * @param clientId random id that identifies this follower to the filer
-     * @param withheldSignature changes that carry this filer signature are skipped; 0 follows all changes
-     * @param parallel number of changes applied concurrently
-     */
-    public record Options(
-            String source,
-            String target,
-            String clientName,
-            int clientId,
-            Scope scope,
-            int withheldSignature,
-            int parallel) {
-        String name() {
-            return source + " -> " + target;
-        }
-    }
-
-    private final Options options;
     private final FilerClient source;
-    private final ChangeTarget target;
-    private final OffsetStore offsets;
     private final InstantSource clock;
-    private final Ticker ticker;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final WaitReason waitReason;
-    private final ChangeApplier applier;
     /** Released once the desired state (paused or running) has been loaded. */
     private final CountDownLatch desiredStateLoaded = new CountDownLatch(1);
 
@@ -75,8 +42,6 @@ public final class ChangeFollower implements Follower, AutoCloseable {
     /** Last stored offset. Accessed by one thread at a time. */
     private long savedOffset;
 
-    private long savedFailures;
-
     private ChangeFollower(
             Options options,
             FilerClient source,
@@ -85,25 +50,12 @@ public final class ChangeFollower implements Follower, AutoCloseable {
             InstantSource clock,
             Ticker ticker)
             throws IOException {
-        this.options = options;
+        long offset = offsets.offsetNanos();
+        super(options, source, target, offsets, offset, ticker);
         this.source = source;
-        this.target = target;
-        this.offsets = offsets;
         this.clock = clock;
-        this.ticker = ticker;
-        this.waitReason = new WaitReason(options.name());
-        this.savedOffset = offsets.offsetNanos();
-        this.isFirstCopy = savedOffset == 0;
-        this.applier = new ChangeApplier(
-                options.name(),
-                source,
-                target,
-                options.parallel(),
-                savedOffset,
-                offsets.failed(),
-                ticker,
-                threads,
-                waitReason);
+        this.savedOffset = offset;
+        this.isFirstCopy = offset == 0;
     }
 
     /**
@@ -122,24 +74,9 @@ public final class ChangeFollower implements Follower, AutoCloseable {
             throws IOException {
         ChangeFollower follower = new ChangeFollower(options, source, target, offsets, clock, ticker);
         long offset = follower.savedOffset;
-        follower.threads.execute(() -> follower.run(offset));
-        follower.threads.execute(follower::maintain);
+        follower.launch(() -> follower.run(offset));
+        follower.launch(follower::maintain);
         return follower;
-    }
-
-    @Override
-    public void setPaused(boolean isPaused) {
-        applier.setPaused(isPaused);
-    }
-
-    @Override
-    public void retryFailed() {
-        applier.retryAll();
-    }
-
-    @Override
-    public void skip(String path) {
-        applier.skip(path);
     }
 
     @Override
@@ -147,31 +84,14 @@ public final class ChangeFollower implements Follower, AutoCloseable {
         Counts counts = applier.counts();
         boolean isBehind = counts.pending() > 0 || !waitReason.current().isEmpty();
         long lag = isBehind && counts.offsetNanos() > 0 ? Math.max(0, EpochNanos.now(clock) - counts.offsetNanos()) : 0;
-        return new FollowerStatus(
-                options.source(),
-                options.target(),
-                options.clientName(),
-                options.scope().directory(),
-                waitReason.current(),
-                applier.isPaused(),
-                counts.applied(),
-                counts.pending(),
-                counts.failed(),
-                counts.examples(),
-                counts.offsetNanos(),
-                Duration.ofNanos(lag),
-                isFirstCopy);
+        return status(counts, Duration.ofNanos(lag), isFirstCopy);
     }
 
-    private void run(long offsetNanos) {
-        try {
-            loadDesiredState();
-            long start = offsetNanos == 0 ? runInitialCopy() : offsetNanos;
-            isFirstCopy = false;
-            follow(start);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    private void run(long offsetNanos) throws InterruptedException {
+        loadDesiredState();
+        long start = offsetNanos == 0 ? runInitialCopy() : offsetNanos;
+        isFirstCopy = false;
+        follow(start);
     }
 
     /** Loads the desired state, so that a pause takes effect before the first change, even after a restart. */
@@ -265,53 +185,32 @@ public final class ChangeFollower implements Follower, AutoCloseable {
         return event.getTsNs();
     }
 
-    private void maintain() {
-        try {
-            desiredStateLoaded.await();
-            for (int tick = 1; !isClosed; tick++) {
-                ticker.sleep(TICK_INTERVAL);
-                applier.retryDue();
-                if (tick % TICKS_PER_SAVE == 0) save();
-                if (tick % TICKS_PER_REPORT == 0) LOG.info("{}", status());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private void maintain() throws InterruptedException {
+        desiredStateLoaded.await();
+        for (int tick = 1; !isClosed; tick++) {
+            ticker.sleep(TICK_INTERVAL);
+            applier.retryDue();
+            if (tick % TICKS_PER_SAVE == 0) save();
+            if (tick % TICKS_PER_REPORT == 0) LOG.info("{}", status());
         }
     }
 
     /**
      * Persists progress. Failed paths are stored before the offset, because the offset has already moved past them.
-     *
-     * @return false if the write failed
      */
-    private synchronized boolean save() {
-        Progress progress = applier.progress();
-        try {
-            if (progress.failedVersion() != savedFailures) offsets.setFailed(progress.failed());
-            savedFailures = progress.failedVersion();
-            if (progress.offsetNanos() != savedOffset) offsets.setOffset(progress.offsetNanos());
-            savedOffset = progress.offsetNanos();
-            target.passed(progress.earliestNanos());
-            return true;
-        } catch (IOException e) {
-            LOG.warn("{}: failed to store the offset, will retry: {}", options.name(), e.getMessage());
-            return false;
-        }
+    @Override
+    synchronized void store() throws IOException {
+        Progress progress = storeFailures();
+        if (progress.offsetNanos() != savedOffset) offsets.setOffset(progress.offsetNanos());
+        savedOffset = progress.offsetNanos();
+        target.passed(progress.earliestNanos());
     }
 
-    /** Stops the follower and stores the offset. In-flight changes are interrupted and replayed on the next start. */
     @Override
     public void close() {
         isClosed = true;
         ChangeStream open = stream;
         if (open != null) open.close();
-        threads.shutdownNow();
-        try {
-            if (!threads.awaitTermination(10, TimeUnit.SECONDS))
-                LOG.warn("{}: some changes are still being applied", options.name());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        save();
+        super.close();
     }
 }

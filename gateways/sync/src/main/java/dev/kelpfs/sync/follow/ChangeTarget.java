@@ -39,6 +39,9 @@ public interface ChangeTarget {
      */
     default void passed(long timeNanos) {}
 
+    /** Releases the target's connections and threads once its follower has stopped. */
+    default void close() {}
+
     /**
      * Signals that a change depends on others that have not arrived yet; for example, a directory deletion waits for the
      * deletion of its entries. The path is retried with its current state after a short delay. This is not reported as a

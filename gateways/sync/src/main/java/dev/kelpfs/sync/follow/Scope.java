@@ -2,13 +2,15 @@ package dev.kelpfs.sync.follow;
 
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.SecretDirectories;
+import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.sync.follow.Change.Located;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * The part of a filer's namespace that is followed: everything below a directory, minus the contents of excluded
- * subdirectories. Incomplete S3 uploads are never in scope. Has no side effects.
+ * subdirectories. Incomplete S3 uploads are never in scope. Immutable.
  *
  * @param directory absolute path; "/" for everything
  * @param excluded absolute paths of directories whose contents are skipped
@@ -27,6 +29,17 @@ public record Scope(String directory, List<String> excluded, String buckets) {
         directory = withoutSlash(directory);
         excluded = excluded.stream().map(Scope::withoutSlash).toList();
         buckets = withoutSlash(buckets);
+    }
+
+    /** Returns a scope on a filer, which is asked for its buckets directory. */
+    public static Scope of(FilerClient filer, String directory, List<String> excluded) throws IOException {
+        return new Scope(directory, excluded, buckets(filer));
+    }
+
+    /** Returns a filer's buckets directory. */
+    public static String buckets(FilerClient filer) throws IOException {
+        String configured = filer.configuration().getDirBuckets();
+        return configured.isEmpty() ? "/buckets" : configured;
     }
 
     private static String withoutSlash(String path) {

@@ -70,8 +70,7 @@ public final class ExistingEntries {
      */
     public static Result publish(FilerClient filer, String directory, List<NotificationQueue> queues)
             throws IOException, InterruptedException {
-        String buckets = filer.configuration().getDirBuckets();
-        Scope scope = new Scope(directory, Scope.SECRETS, buckets.isEmpty() ? "/buckets" : buckets);
+        Scope scope = Scope.of(filer, directory, Scope.SECRETS);
         ExistingEntries entries = new ExistingEntries(queues);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             ScopeWalk.visit(filer, scope, (entry, bytes) -> entries.submit(entry, threads));

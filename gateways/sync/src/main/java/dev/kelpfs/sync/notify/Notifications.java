@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.sync.follow.ChangeFollower;
+import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.sync.follow.FollowerStatus;
 import dev.kelpfs.sync.follow.OffsetStore;
 import dev.kelpfs.sync.follow.Scope;
@@ -46,13 +47,12 @@ public final class Notifications implements AutoCloseable {
         Notifications started = new Notifications(filer, queues);
         boolean isStarted = false;
         try {
-            String buckets = filer.configuration().getDirBuckets();
-            Scope scope = new Scope("/", Scope.SECRETS, buckets.isEmpty() ? "/buckets" : buckets);
+            Scope scope = Scope.of(filer, "/", Scope.SECRETS);
             for (NotificationQueue queue : queues) {
                 OffsetStore offsets = new OffsetStore(filer, ByteString.copyFromUtf8("notification." + queue.name()));
                 offsets.skipExisting(clock.instant());
                 started.followers.add(ChangeFollower.start(
-                        new ChangeFollower.Options(
+                        new Follower.Options(
                                 "changes",
                                 queue.name(),
                                 "notification_" + queue.name(),

@@ -1,13 +1,12 @@
 package dev.kelpfs.sync.remote;
 
-import com.google.protobuf.ByteString;
 import dev.kelpfs.core.ByteRate;
+import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.sync.follow.ChangeFollower;
 import dev.kelpfs.sync.follow.Follower;
-import dev.kelpfs.sync.follow.FollowerStatus;
 import dev.kelpfs.sync.follow.OffsetStore;
 import dev.kelpfs.sync.follow.Scope;
 import java.io.IOException;
@@ -20,9 +19,9 @@ import java.util.random.RandomGenerator;
 
 /**
  * Creates a remote bucket for each new filer bucket and writes back changes in all mounted buckets, until closed.
- * Existing buckets that are not mounted are left alone. Thread-safe.
+ * Existing buckets that are not mounted are left alone.
  */
-public final class BucketGateway implements AutoCloseable {
+public final class BucketGateway {
     private static final int PARALLEL = 32;
 
     /**
@@ -42,27 +41,20 @@ public final class BucketGateway implements AutoCloseable {
             long bytesPerSecond,
             Optional<Instant> from) {}
 
-    private final ChangeFollower follower;
-    private final Mounts mounts;
-
-    private BucketGateway(ChangeFollower follower, Mounts mounts) {
-        this.follower = follower;
-        this.mounts = mounts;
-    }
+    private BucketGateway() {}
 
     /**
      * Starts the gateway.
      *
      * @param filer the caller closes it after the gateway
      */
-    public static BucketGateway start(
+    public static Follower start(
             FilerClient filer, Options options, InstantSource clock, Ticker ticker, RandomGenerator random)
             throws IOException {
-        String configured = filer.configuration().getDirBuckets();
-        String buckets = configured.isEmpty() ? "/buckets" : configured;
+        String buckets = Scope.buckets(filer);
         Scope scope = new Scope(buckets, List.of(), buckets);
-        OffsetStore offsets = new OffsetStore(filer, offsetKey(scope));
-        if (options.from.isPresent()) offsets.setOffset(WriteBack.nanos(options.from.get()));
+        OffsetStore offsets = new OffsetStore(filer, WriteBack.offsetKey(scope.directory()));
+        if (options.from.isPresent()) offsets.setOffset(EpochNanos.of(options.from.get()));
         offsets.skipExisting(clock.instant());
         Mounts mounts = new Mounts(filer);
         BucketTarget target = new BucketTarget(
@@ -73,40 +65,19 @@ public final class BucketGateway implements AutoCloseable {
                 options,
                 clock,
                 random);
-        return new BucketGateway(
-                ChangeFollower.start(
-                        new ChangeFollower.Options(
-                                scope.directory(),
-                                "remote buckets",
-                                "filer.remote.gateway",
-                                random.nextInt(1, Integer.MAX_VALUE),
-                                scope,
-                                RemoteMounts.SIGNATURE,
-                                PARALLEL),
-                        filer,
-                        target,
-                        offsets,
-                        clock,
-                        ticker),
-                mounts);
-    }
-
-    private static ByteString offsetKey(Scope scope) {
-        return WriteBack.offsetKey(scope.directory());
-    }
-
-    /** Returns the follower that applies the changes. */
-    public Follower follower() {
-        return follower;
-    }
-
-    public FollowerStatus status() {
-        return follower.status();
-    }
-
-    @Override
-    public void close() {
-        follower.close();
-        mounts.close();
+        return ChangeFollower.start(
+                new Follower.Options(
+                        scope.directory(),
+                        "remote buckets",
+                        "filer.remote.gateway",
+                        random.nextInt(1, Integer.MAX_VALUE),
+                        scope,
+                        RemoteMounts.SIGNATURE,
+                        PARALLEL),
+                filer,
+                target,
+                offsets,
+                clock,
+                ticker);
     }
 }

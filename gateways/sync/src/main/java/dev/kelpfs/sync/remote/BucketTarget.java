@@ -187,4 +187,9 @@ final class BucketTarget implements ChangeTarget {
     public boolean isOutage(IOException failure) {
         return files.isOutage(failure);
     }
+
+    @Override
+    public void close() {
+        files.close();
+    }
 }

@@ -1,6 +1,5 @@
 package dev.kelpfs.sync.remote;
 
-import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.core.ByteRate;
 import dev.kelpfs.core.Ticker;
@@ -67,8 +66,7 @@ public final class BucketUpdate implements AutoCloseable {
     public static BucketUpdate of(
             FilerClient filer, String directory, boolean replaces, Predicate<Entry> filter, Ticker ticker)
             throws IOException, InterruptedException {
-        String configured = filer.configuration().getDirBuckets();
-        String buckets = configured.isEmpty() ? "/buckets" : configured;
+        String buckets = Scope.buckets(filer);
         Mounts mounts = new Mounts(filer);
         try {
             Location found = mounts.now()
@@ -133,9 +131,7 @@ public final class BucketUpdate implements AutoCloseable {
         if (orphans.isEmpty()) return List.of();
         String known = location.attribute();
         ScopeWalk.visit(filer, new Scope("/", List.of(), buckets), (found, bytes) -> {
-            String object = found.entry()
-                    .getExtendedOrDefault(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.EMPTY)
-                    .toStringUtf8();
+            String object = RemoteMounts.objectOf(found.entry());
             if (EntryContent.isRemoteOnly(found.entry()) && object.startsWith(known)) {
                 orphans.remove(directory + "/" + object.substring(known.length()));
             }

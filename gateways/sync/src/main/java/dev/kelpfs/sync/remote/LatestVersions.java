@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.core.ByteRate;
 import dev.kelpfs.filerclient.FilerClient;
-import dev.kelpfs.remote.ObjectUpload;
 import dev.kelpfs.remote.RemoteMounts.Location;
 import dev.kelpfs.remote.RemoteObject;
 import dev.kelpfs.remote.RemoteStorage;
@@ -28,7 +27,6 @@ final class LatestVersions {
     private static final Pattern MD5 = Pattern.compile("[0-9a-fA-F]{32}");
     private static final String GATEWAY_TAG = "Seaweed-X-Amz-ETag";
 
-    private final FilerClient filer;
     private final Mounts mounts;
     private final ByteRate rate;
     private final VersionedObjects versions;
@@ -42,7 +40,7 @@ final class LatestVersions {
      * @param buckets the filer's buckets directory
      */
     LatestVersions(FilerClient filer, Mounts mounts, ByteRate rate, String buckets) {
-        this.filer = filer;
+
         this.mounts = mounts;
         this.rate = rate;
         this.versions = new VersionedObjects(filer, buckets);
@@ -99,7 +97,7 @@ final class LatestVersions {
                         location.attribute(),
                         location.storage());
             } else if (latest.isPresent()) {
-                upload(storage, object, latest.get(), location);
+                mounts.upload(object, latest.get(), location, rate);
             } else if (remote.isPresent()) {
                 storage.delete(location.bucket(), location.key());
             }
@@ -118,23 +116,10 @@ final class LatestVersions {
             Optional<Entry> latest = versions.latest(object);
             Optional<Location> target = mounts.now().locate(object);
             if (latest.isPresent() && target.isPresent()) {
-                upload(mounts.storage(target.get().storage()), object, latest.get(), target.get());
+                mounts.upload(object, latest.get(), target.get(), rate);
             }
         }
         return true;
-    }
-
-    private void upload(RemoteStorage storage, String object, Entry version, Location location) throws IOException {
-        if (EntryContent.isConfidential(version)) {
-            throw new IOException(object + " is encrypted by the S3 gateway and can only be read through it");
-        }
-        ObjectUpload.put(
-                storage,
-                location.bucket(),
-                location.key(),
-                (offset, length) -> rate.limit(filer.data().open(version, offset, length)),
-                EntryContent.size(version),
-                version.getAttributes().getMime());
     }
 
     private boolean wasUploadedLocally(String object, RemoteObject remote) throws IOException {

@@ -1,12 +1,17 @@
 package dev.kelpfs.sync.remote;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.chunks.EntryContent;
+import dev.kelpfs.core.ByteRate;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.fs.ToolFiles;
 import dev.kelpfs.remote.EndpointPolicy;
+import dev.kelpfs.remote.ObjectUpload;
 import dev.kelpfs.remote.RemoteMounts;
+import dev.kelpfs.remote.RemoteMounts.Location;
+import dev.kelpfs.remote.RemoteObject;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.remote.RemoteStorages;
 import dev.kelpfs.wire.filer.Entry;
@@ -142,5 +147,18 @@ final class Mounts implements AutoCloseable {
     public synchronized void close() {
         open.values().forEach(RemoteStorage::close);
         open.clear();
+    }
+
+    /** Uploads a file's content as an object. */
+    RemoteObject upload(String path, Entry file, Location target, ByteRate rate) throws IOException {
+        if (EntryContent.isConfidential(file))
+            throw new IOException(path + " is encrypted by the S3 gateway and can only be read through it");
+        return ObjectUpload.put(
+                storage(target.storage()),
+                target.bucket(),
+                target.key(),
+                (offset, length) -> rate.limit(filer.data().open(file, offset, length)),
+                EntryContent.size(file),
+                file.getAttributes().getMime());
     }
 }

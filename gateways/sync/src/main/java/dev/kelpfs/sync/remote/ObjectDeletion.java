@@ -81,8 +81,7 @@ final class ObjectDeletion {
     }
 
     private static boolean needs(Entry file, Location object) {
-        String known = file.getExtendedOrDefault(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.EMPTY)
-                .toStringUtf8();
+        String known = RemoteMounts.objectOf(file);
         return EntryContent.isRemoteOnly(file) && (known.isEmpty() || known.equals(object.attribute()));
     }
 

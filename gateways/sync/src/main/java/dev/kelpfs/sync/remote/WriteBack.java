@@ -9,7 +9,6 @@ import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.sync.follow.ChangeFollower;
 import dev.kelpfs.sync.follow.Follower;
-import dev.kelpfs.sync.follow.FollowerStatus;
 import dev.kelpfs.sync.follow.OffsetStore;
 import dev.kelpfs.sync.follow.Scope;
 import java.io.IOException;
@@ -22,30 +21,22 @@ import java.util.random.RandomGenerator;
 
 /**
  * Writes changes in one mounted directory back to its bucket. Catches up on the changes since the last run, then
- * follows new changes until closed. Thread-safe.
+ * follows new changes until closed.
  */
-public final class WriteBack implements AutoCloseable {
+public final class WriteBack {
     private static final int PARALLEL = 32;
 
-    private final ChangeFollower follower;
-    private final Mounts mounts;
-    private final String directory;
-
-    private WriteBack(ChangeFollower follower, Mounts mounts, String directory) {
-        this.follower = follower;
-        this.mounts = mounts;
-        this.directory = directory;
-    }
+    private WriteBack() {}
 
     /**
      * Starts writing back.
      *
-     * @param filer the caller closes it after this instance
+     * @param filer the caller closes it after the follower
      * @param bytesPerSecond upload rate limit; 0 for unlimited
      * @param from time from which to write back changes, overriding the stored offset
      * @throws IOException if the directory is not mounted
      */
-    public static WriteBack start(
+    public static Follower start(
             FilerClient filer,
             String directory,
             long bytesPerSecond,
@@ -57,12 +48,11 @@ public final class WriteBack implements AutoCloseable {
         Mounts mounts = new Mounts(filer);
         if (!mounts.isMounted(directory))
             throw new IOException(directory + " is not mounted; run remote.mount in weed shell to list mounts");
-        String buckets = filer.configuration().getDirBuckets();
-        Scope scope = new Scope(directory, List.of(), buckets.isEmpty() ? "/buckets" : buckets);
+        Scope scope = Scope.of(filer, directory, List.of());
         OffsetStore offsets = new OffsetStore(filer, offsetKey(scope.directory()));
-        if (from.isPresent()) offsets.setOffset(nanos(from.get()));
-        ChangeFollower follower = ChangeFollower.start(
-                new ChangeFollower.Options(
+        if (from.isPresent()) offsets.setOffset(EpochNanos.of(from.get()));
+        return ChangeFollower.start(
+                new Follower.Options(
                         scope.directory(),
                         mounts.locationLabel(scope.directory()),
                         "filer.remote.sync",
@@ -75,7 +65,6 @@ public final class WriteBack implements AutoCloseable {
                 offsets,
                 clock,
                 ticker);
-        return new WriteBack(follower, mounts, scope.directory());
     }
 
     /**
@@ -87,27 +76,10 @@ public final class WriteBack implements AutoCloseable {
         return ByteString.copyFromUtf8("remote.sync.").concat(ByteString.copyFrom(digest, 4, 4));
     }
 
-    static long nanos(Instant time) {
-        return EpochNanos.of(time);
-    }
-
-    /** Returns the follower that applies the changes. */
-    public Follower follower() {
-        return follower;
-    }
-
-    public FollowerStatus status() {
-        return follower.status();
-    }
-
     /** Returns whether the directory is still mounted. */
-    public boolean isMounted() throws IOException {
-        return mounts.isMounted(directory);
-    }
-
-    @Override
-    public void close() {
-        follower.close();
-        mounts.close();
+    public static boolean isMounted(FilerClient filer, String directory) throws IOException {
+        try (Mounts mounts = new Mounts(filer)) {
+            return mounts.isMounted(directory);
+        }
     }
 }

@@ -1,6 +1,5 @@
 package dev.kelpfs.sync.remote;
 
-import com.google.protobuf.ByteString;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.remote.RemoteMounts.Location;
 import dev.kelpfs.wire.filer.Entry;
@@ -28,8 +27,7 @@ final class WriteBackRule {
         RemoteEntry remote = file.getRemoteEntry();
         if (RemoteMounts.hasLocalChanges(file) && (hasLocalContent(file) || remote.getRemoteSize() == 0))
             return Action.UPLOAD;
-        String known = file.getExtendedOrDefault(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.EMPTY)
-                .toStringUtf8();
+        String known = RemoteMounts.objectOf(file);
         // Files mounted by SeaweedFS lack this attribute; their object key is derived from the path.
         return known.isEmpty() || known.equals(target.attribute()) ? Action.NOTHING : Action.MOVE;
     }

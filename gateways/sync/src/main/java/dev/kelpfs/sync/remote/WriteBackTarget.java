@@ -5,8 +5,6 @@ import dev.kelpfs.core.ByteRate;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
-import dev.kelpfs.filerclient.FilerException.Reason;
-import dev.kelpfs.remote.ObjectUpload;
 import dev.kelpfs.remote.RemoteMounts.Location;
 import dev.kelpfs.remote.RemoteObject;
 import dev.kelpfs.remote.RemoteStorage;
@@ -53,9 +51,7 @@ final class WriteBackTarget implements ChangeTarget {
     @Override
     public boolean isOutage(IOException failure) {
         return RemoteStorages.isOutage(failure)
-                || (failure instanceof FilerException filerFailure
-                        && (filerFailure.reason() == Reason.UNREACHABLE
-                                || filerFailure.reason() == Reason.OUTCOME_UNKNOWN));
+                || (failure instanceof FilerException filerFailure && filerFailure.isUnanswered());
     }
 
     @Override
@@ -81,7 +77,7 @@ final class WriteBackTarget implements ChangeTarget {
         Location location =
                 mounts.now().locate(path).orElseThrow(() -> new IOException(path + " is no longer mounted"));
         Location known = mounts.now().locate(path, file.get()).orElse(location);
-        upload(mounts.storage(location.storage()), path, file.get(), location);
+        upload(path, file.get(), location);
         if (!known.equals(location))
             deletion.deleteIfSame(known, file.get().getRemoteEntry().getRemoteETag());
     }
@@ -111,7 +107,7 @@ final class WriteBackTarget implements ChangeTarget {
             }
             case UPLOAD -> {
                 if (!isSuperseded(storage, file, entry, target.get(), changedSeconds))
-                    upload(storage, file.path(), entry, target.get());
+                    upload(file.path(), entry, target.get());
             }
             case MOVE -> move(storage, file.path(), entry, known, target.get());
         }
@@ -127,7 +123,7 @@ final class WriteBackTarget implements ChangeTarget {
         Optional<RemoteObject> copy =
                 isSameBucket ? storage.copy(known.bucket(), known.key(), target.key()) : Optional.empty();
         if (copy.isPresent()) recordObject(path, entry, target, copy.get());
-        else upload(storage, path, filer.withContent(path, entry), target);
+        else upload(path, filer.withContent(path, entry), target);
     }
 
     /**
@@ -157,18 +153,8 @@ final class WriteBackTarget implements ChangeTarget {
         return isLater;
     }
 
-    private void upload(RemoteStorage storage, String path, Entry entry, Location target) throws IOException {
-        if (EntryContent.isConfidential(entry)) {
-            throw new IOException(path + " is encrypted by the S3 gateway and can only be read through it");
-        }
-        RemoteObject object = ObjectUpload.put(
-                storage,
-                target.bucket(),
-                target.key(),
-                (offset, length) -> rate.limit(filer.data().open(entry, offset, length)),
-                EntryContent.size(entry),
-                entry.getAttributes().getMime());
-        recordObject(path, entry, target, object);
+    private void upload(String path, Entry entry, Location target) throws IOException {
+        recordObject(path, entry, target, mounts.upload(path, entry, target, rate));
     }
 
     /** Records the object in the file's entry. If the file was deleted in the meantime, deletes the object too. */
@@ -183,5 +169,10 @@ final class WriteBackTarget implements ChangeTarget {
                 if (now.isPresent()) entryUpdater.markStale(path, now.get(), target, object);
             }
         }
+    }
+
+    @Override
+    public void close() {
+        mounts.close();
     }
 }

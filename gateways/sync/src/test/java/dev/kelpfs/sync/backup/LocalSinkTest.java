@@ -7,6 +7,7 @@ import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.disk.real.RealDisk;
+import dev.kelpfs.remote.RemoteStorage.Content;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
@@ -149,7 +150,7 @@ class LocalSinkTest {
                 .rejects("a/x.git/b");
     }
 
-    private static Sink.Content text(String text) {
+    private static Content text(String text) {
         return (offset, length) -> new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
     }
 

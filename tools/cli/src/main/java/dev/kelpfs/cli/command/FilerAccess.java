@@ -5,7 +5,6 @@ import dev.kelpfs.filerclient.DataAccess;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filerclient.FilerException;
-import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.flags.FlagValues;
 import java.io.IOException;
 import java.time.Duration;
@@ -99,8 +98,8 @@ public final class FilerAccess {
                 filer.requireReachable(FIRST_RESPONSE_TIMEOUT);
                 return filer;
             } catch (FilerException e) {
-                boolean isUnreachable = e.reason() == Reason.UNREACHABLE || e.reason() == Reason.OUTCOME_UNKNOWN;
-                if (!isUnreachable || Thread.currentThread().isInterrupted()) {
+
+                if (!e.isUnanswered() || Thread.currentThread().isInterrupted()) {
                     filer.close();
                     throw e;
                 }

@@ -17,8 +17,8 @@ import dev.kelpfs.sync.backup.NamePatterns;
 import dev.kelpfs.sync.backup.Sink;
 import dev.kelpfs.sync.backup.SinkSettings;
 import dev.kelpfs.sync.backup.SinkSettings.EnabledSink;
+import dev.kelpfs.sync.follow.Follower;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ public final class FilerBackupCommand {
             Flag.text("filerExcludeFileName", "", "legacy: regular expression for file names to exclude"),
             Flag.toggle("filerProxy", false, "read data through the filer"),
             Flag.toggle("doDeleteFiles", false, "also apply deletions to the backup"),
-            Flag.duration("timeAgo", "0s", "start from changes this long ago instead of the saved offset"),
+            FollowerRun.TIME_AGO,
             Flag.toggle(
                     "initialSnapshot",
                     false,
@@ -76,17 +76,17 @@ public final class FilerBackupCommand {
     private static boolean backUp(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         ProcessContext context = invocation.context();
         EnabledSink chosen = sink(invocation, tool);
-        Backup.Options options = options(invocation.flags(), context, chosen);
+        Backup.Options options = options(invocation, chosen);
         try (Sink sink = chosen.sink();
                 FilerClient filer = FilerAccess.await(invocation, tool, "filer");
-                Backup backup = Backup.start(
+                Follower backup = Backup.start(
                         filer,
                         sink,
                         options,
                         context.clock(),
                         context.ticker(),
                         context.random().get())) {
-            return FollowerRun.untilStopped(invocation, tool, List.of(backup.follower()));
+            return FollowerRun.untilStopped(invocation, tool, List.of(backup));
         }
     }
 
@@ -103,9 +103,8 @@ public final class FilerBackupCommand {
         }
     }
 
-    private static Backup.Options options(FlagValues flags, ProcessContext context, EnabledSink chosen)
-            throws InvalidArgumentsException {
-        Duration timeAgo = flags.duration("timeAgo");
+    private static Backup.Options options(Invocation invocation, EnabledSink chosen) throws InvalidArgumentsException {
+        FlagValues flags = invocation.flags();
         Predicate<String> isExcluded = new NamePatterns(flags.list("filerExcludeFileNames"))
                 .onName()
                 .or(new NamePatterns(flags.list("filerExcludePathPatterns")).onAnyPart())
@@ -117,9 +116,7 @@ public final class FilerBackupCommand {
                 flags.isOn("doDeleteFiles"),
                 chosen.isDated() ? Optional.of(ZoneId.systemDefault()) : Optional.empty(),
                 FollowerRun.bytesPerSecond(flags),
-                timeAgo.isZero()
-                        ? Optional.empty()
-                        : Optional.of(context.clock().instant().minus(timeAgo)),
+                FollowerRun.from(invocation),
                 flags.isOn("initialSnapshot"));
     }
 

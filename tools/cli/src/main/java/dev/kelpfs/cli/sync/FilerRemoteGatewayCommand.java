@@ -10,11 +10,10 @@ import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.sync.backup.NamePatterns;
+import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.sync.remote.BucketGateway;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The {@code weed filer.remote.gateway} command. Source: docs/protocol/command-line.md, Other commands. */
@@ -32,7 +31,7 @@ public final class FilerRemoteGatewayCommand {
                     "comma-separated name patterns of new buckets to mirror; supports * and ?; defaults to all"),
             Flag.text("exclude", "", "comma-separated name patterns of new buckets to skip; supports * and ?"),
             Flag.toggle("filerProxy", false, "read data through the filer"),
-            Flag.duration("timeAgo", "0s", "start from changes this long ago instead of the saved offset"));
+            FollowerRun.TIME_AGO);
 
     public static final Command COMMAND = Command.named(
                     "filer.remote.gateway", "create remote buckets for new buckets and write changes back to them")
@@ -52,7 +51,6 @@ public final class FilerRemoteGatewayCommand {
     private static boolean follow(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         ProcessContext context = invocation.context();
         FlagValues flags = invocation.flags();
-        Duration timeAgo = flags.duration("timeAgo");
         List<String> included = flags.list("include");
         Predicate<String> isExcluded = new NamePatterns(flags.list("exclude")).onName();
         Predicate<String> isSelected = (included.isEmpty()
@@ -64,17 +62,15 @@ public final class FilerRemoteGatewayCommand {
                 flags.isOn("createBucketWithRandomSuffix"),
                 isSelected,
                 FollowerRun.bytesPerSecond(flags),
-                timeAgo.isZero()
-                        ? Optional.empty()
-                        : Optional.of(context.clock().instant().minus(timeAgo)));
+                FollowerRun.from(invocation));
         try (FilerClient filer = FilerAccess.await(invocation, tool, "filer");
-                BucketGateway gateway = BucketGateway.start(
+                Follower gateway = BucketGateway.start(
                         filer,
                         options,
                         context.clock(),
                         context.ticker(),
                         context.random().get())) {
-            return FollowerRun.untilStopped(invocation, tool, List.of(gateway.follower()));
+            return FollowerRun.untilStopped(invocation, tool, List.of(gateway));
         }
     }
 }

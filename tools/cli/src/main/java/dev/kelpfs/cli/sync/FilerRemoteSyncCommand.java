@@ -8,12 +8,11 @@ import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
+import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.sync.remote.WriteBack;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /** The {@code weed filer.remote.sync} command. Source: docs/protocol/command-line.md, Commands. */
 public final class FilerRemoteSyncCommand {
@@ -24,7 +23,7 @@ public final class FilerRemoteSyncCommand {
             Flag.text("storageClass", "", "object storage class")
                     .rejected("per-run storage class; set s3.storage_class in remote.configure"),
             Flag.toggle("filerProxy", false, "read data through the filer"),
-            Flag.duration("timeAgo", "0s", "start from changes this long ago instead of the saved offset"));
+            FollowerRun.TIME_AGO);
 
     public static final Command COMMAND = Command.named(
                     "filer.remote.sync", "write local changes back to mounted remote storage")
@@ -43,27 +42,24 @@ public final class FilerRemoteSyncCommand {
     private static boolean writeBack(Invocation invocation, ToolRun tool)
             throws IOException, InvalidArgumentsException {
         ProcessContext context = invocation.context();
-        Duration timeAgo = invocation.flags().duration("timeAgo");
-        Optional<Instant> from = timeAgo.isZero()
-                ? Optional.empty()
-                : Optional.of(context.clock().instant().minus(timeAgo));
+        String directory = FilerAccess.path(invocation.flags(), "dir");
         try (FilerClient filer = FilerAccess.await(invocation, tool, "filer");
-                WriteBack writeBack = WriteBack.start(
+                Follower writeBack = WriteBack.start(
                         filer,
-                        FilerAccess.path(invocation.flags(), "dir"),
+                        directory,
                         FollowerRun.bytesPerSecond(invocation.flags()),
-                        from,
+                        FollowerRun.from(invocation),
                         context.clock(),
                         context.ticker(),
                         context.random().get())) {
-            Thread.startVirtualThread(() -> stopWhenUnmounted(context, tool, writeBack));
-            return FollowerRun.untilStopped(invocation, tool, List.of(writeBack.follower()));
+            Thread.startVirtualThread(() -> stopWhenUnmounted(context, tool, filer, directory));
+            return FollowerRun.untilStopped(invocation, tool, List.of(writeBack));
         }
     }
 
-    private static void stopWhenUnmounted(ProcessContext context, ToolRun tool, WriteBack writeBack) {
+    private static void stopWhenUnmounted(ProcessContext context, ToolRun tool, FilerClient filer, String directory) {
         try {
-            while (isMounted(writeBack)) context.ticker().sleep(MOUNT_CHECK_INTERVAL);
+            while (isMounted(filer, directory)) context.ticker().sleep(MOUNT_CHECK_INTERVAL);
             tool.printMessage("the directory is no longer mounted");
             context.signals().stop();
         } catch (InterruptedException e) {
@@ -72,9 +68,9 @@ public final class FilerRemoteSyncCommand {
     }
 
     /** Returns whether the directory is mounted; assumes it is while the filer is unreachable. */
-    private static boolean isMounted(WriteBack writeBack) {
+    private static boolean isMounted(FilerClient filer, String directory) {
         try {
-            return writeBack.isMounted();
+            return WriteBack.isMounted(filer, directory);
         } catch (IOException e) {
             return true;
         }

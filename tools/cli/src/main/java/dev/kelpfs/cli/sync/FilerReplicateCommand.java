@@ -15,7 +15,7 @@ import dev.kelpfs.sync.backup.Sink;
 import dev.kelpfs.sync.backup.SinkSettings;
 import dev.kelpfs.sync.backup.SinkSettings.EnabledSink;
 import dev.kelpfs.sync.follow.ChangeQueue;
-import dev.kelpfs.sync.follow.QueueFollower;
+import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.sync.notify.NotificationSettings;
 import java.io.IOException;
 import java.time.ZoneId;
@@ -63,7 +63,7 @@ public final class FilerReplicateCommand {
                     ChangeQueue queue =
                             NotificationSettings.openSource(configuration, "filer.replicate " + sink.address());
                     FilerClient filer = FilerAccess.await(tool, List.of(source));
-                    QueueFollower follower = Backup.startFromQueue(
+                    Follower follower = Backup.startFromQueue(
                             filer, queue, sink, options, invocation.context().ticker())) {
                 return FollowerRun.untilStopped(invocation, tool, List.of(follower));
             }

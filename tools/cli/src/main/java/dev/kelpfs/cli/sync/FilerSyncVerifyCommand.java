@@ -108,7 +108,7 @@ public final class FilerSyncVerifyCommand {
 
     private static String describe(Entry entry) {
         if (entry.getIsDirectory()) return "(directory)";
-        return "(size=" + Difference.size(entry) + ", etag="
+        return "(size=" + EntryContent.storedSize(entry) + ", etag="
                 + EntryContent.etag(entry).orElse("") + ")";
     }
 
@@ -134,7 +134,7 @@ public final class FilerSyncVerifyCommand {
     }
 
     private static String side(Entry entry) {
-        return JsonObject.of(json -> json.put("size", Difference.size(entry))
+        return JsonObject.of(json -> json.put("size", EntryContent.storedSize(entry))
                 .put("mtime", entry.getAttributes().getMtime())
                 .put("etag", EntryContent.etag(entry).orElse("")));
     }

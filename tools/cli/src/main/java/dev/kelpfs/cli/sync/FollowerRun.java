@@ -23,7 +23,9 @@ import dev.kelpfs.sync.follow.FollowerStatus.FailedPath;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -40,7 +42,18 @@ final class FollowerRun {
             Flag.text("metricsIp", "", "bind address for the metrics port; defaults to all interfaces"),
             OutputFormat.FLAG);
 
+    static final Flag TIME_AGO =
+            Flag.duration("timeAgo", "0s", "start from changes this long ago instead of the saved offset");
+
     private FollowerRun() {}
+
+    /** Returns the start time that {@link #TIME_AGO} selects, if any. */
+    static Optional<Instant> from(Invocation invocation) {
+        Duration timeAgo = invocation.flags().duration(TIME_AGO.name());
+        return timeAgo.isZero()
+                ? Optional.empty()
+                : Optional.of(invocation.context().clock().instant().minus(timeAgo));
+    }
 
     /** Returns the {@code -maxMBps} limit in bytes per second; 0 means unlimited. */
     static long bytesPerSecond(FlagValues flags) throws InvalidArgumentsException {

@@ -28,7 +28,7 @@ import dev.kelpfs.sync.backup.Sink;
 import dev.kelpfs.sync.backup.SinkSettings;
 import dev.kelpfs.sync.follow.Change;
 import dev.kelpfs.sync.follow.Change.Located;
-import dev.kelpfs.sync.follow.QueueFollower;
+import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.TestDirectory;
@@ -126,7 +126,7 @@ class FilerShellCommandsIT {
         addVersion("gone", 2, "");
         try (TestDirectory backup = TestDirectory.create("versions");
                 LocalSink sink = new LocalSink(RealDisk.create(), backup.path());
-                Backup saving = Backup.start(
+                Follower saving = Backup.start(
                         filer,
                         sink,
                         new Backup.Options(
@@ -268,7 +268,7 @@ class FilerShellCommandsIT {
         try (Sink sink = SinkSettings.choose(sinks, RealDisk.create(), file -> Optional.empty())
                         .sink();
                 FakeChangeQueue queue = new FakeChangeQueue(List.of(copies.resolve("a"), copies.resolve("gone")));
-                QueueFollower follower = Backup.startFromQueue(filer, queue, sink, options, Ticker.system())) {
+                Follower follower = Backup.startFromQueue(filer, queue, sink, options, Ticker.system())) {
             queue.send(List.of(created("a"), created("gone")));
             assertThat(queue.awaitConfirmed()).as(follower.status().toString()).containsExactly(true, false);
             assertThat(copies.resolve("a")).hasBinaryContent(new byte[] {1, 2});
@@ -327,7 +327,7 @@ class FilerShellCommandsIT {
         Backup.Options options = new Backup.Options(
                 "/kept", List.of(), path -> false, true, Optional.empty(), 0, Optional.empty(), initialSnapshot);
         try (Sink sink = new LocalSink(RealDisk.create(), copies);
-                Backup backup = Backup.start(
+                Follower backup = Backup.start(
                         filer, sink, options, InstantSource.system(), Ticker.system(), new SplittableRandom())) {
             Await.until(
                     "the file is in the backup: " + backup.status(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.sync.remote.WriteBack;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.Seed;
@@ -60,7 +61,7 @@ class FlakyStorageIT {
                 }
                 assertThat(storage.reads()).as("remote reads after caching").isEqualTo(reads);
 
-                try (WriteBack writing = WriteBack.start(
+                try (Follower writing = WriteBack.start(
                         filer,
                         "/near",
                         0,

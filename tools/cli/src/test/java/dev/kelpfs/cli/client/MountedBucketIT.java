@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.sync.remote.WriteBack;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
@@ -58,7 +59,7 @@ class MountedBucketIT {
                         .contains("is still mounted at /near");
                 runOk(cluster, "remote.cache -dir=/near -include=read; remote.cache -dir=/near -include=vanishes");
                 changeBothSides(filer, storage);
-                try (WriteBack writing = WriteBack.start(
+                try (Follower writing = WriteBack.start(
                         filer,
                         "/near",
                         0,
@@ -164,7 +165,7 @@ class MountedBucketIT {
     private static void assertRemoteHasLatestVersions(InProcessCluster cluster, FilerClient filer, FlakyStorage storage)
             throws Exception {
         runOk(cluster, "remote.mount -dir=/buckets/kept -remote=c/b -metadataStrategy=lazy");
-        try (WriteBack writing = WriteBack.start(
+        try (Follower writing = WriteBack.start(
                 filer,
                 "/buckets/kept",
                 0,

@@ -22,6 +22,7 @@ import dev.kelpfs.sync.cluster.ClusterSync;
 import dev.kelpfs.sync.cluster.ClusterSync.Limits;
 import dev.kelpfs.sync.cluster.ClusterSync.Side;
 import dev.kelpfs.sync.follow.DesiredState;
+import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.sync.follow.ReportFiles;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.Seed;
@@ -185,7 +186,7 @@ class SyncedBucketsIT {
         Backup.Options options = new Backup.Options(
                 "/buckets/rotten", List.of(), _ -> false, true, Optional.empty(), 0, Optional.empty(), false);
         try (ClusterSync sync = follow("/buckets/rotten", false);
-                Backup backup = Backup.start(
+                Follower backup = Backup.start(
                         a.filer,
                         new LocalSink(RealDisk.create(), backups.path()),
                         options,
