@@ -2,8 +2,10 @@ package dev.kelpfs.disk;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -81,6 +83,30 @@ public interface Disk {
         try (DiskFile file = open(path, Open.READ)) {
             return file.size();
         }
+    }
+
+    /** Returns the content of a small file, or its first {@code maxBytes} bytes if it is longer. */
+    default ByteBuffer read(Path path, int maxBytes) throws IOException {
+        try (DiskFile file = open(path, Open.READ)) {
+            ByteBuffer content = ByteBuffer.allocate((int) Math.min(file.size(), maxBytes));
+            file.fill(content, 0);
+            return content.flip();
+        }
+    }
+
+    /**
+     * Creates or replaces a small file atomically and durably. The content is staged under the file's name plus
+     * {@code .tmp}, so calls for the same path must not overlap.
+     */
+    default void replace(Path path, ByteBuffer content) throws IOException {
+        Path staged = path.resolveSibling(path.getFileName() + ".tmp");
+        delete(staged);
+        try (DiskFile file = open(staged, Open.CREATE_NEW)) {
+            file.write(content, 0);
+            file.sync();
+        }
+        rename(staged, path);
+        syncDirectory(Objects.requireNonNullElse(path.getParent(), Path.of(".")));
     }
 
     /** Returns the modification time in seconds since the epoch. */

@@ -36,6 +36,19 @@ public interface DiskFile extends Closeable {
     int read(ByteBuffer target, long offset) throws IOException;
 
     /**
+     * Like {@link #read}, but continues until {@code target} is full.
+     *
+     * @return false if the file ended first; the bytes up to its end have then been read
+     */
+    default boolean fill(ByteBuffer target, long offset) throws IOException {
+        long base = offset - target.position();
+        while (target.hasRemaining()) {
+            if (read(target, base + target.position()) < 0) return false;
+        }
+        return true;
+    }
+
+    /**
      * Like {@link #read}, but reads only data that is already in memory, for threads that must not block. Requires a
      * direct buffer.
      *

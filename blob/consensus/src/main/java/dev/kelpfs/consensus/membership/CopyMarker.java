@@ -6,7 +6,6 @@ import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -32,11 +31,8 @@ final class CopyMarker {
         Path path = directory.resolve(NAME);
         Optional<String> fingerprint = disk.exists(path) ? disk.fingerprint(path) : Optional.empty();
         if (fingerprint.isEmpty()) return false;
-        ByteBuffer content = ByteBuffer.allocate(MAX_BYTES);
-        try (DiskFile file = disk.open(path, Open.READ)) {
-            String line = new String(content.array(), 0, Math.max(0, file.read(content, 0)), US_ASCII);
-            return line.endsWith("\n") && !line.strip().equals(fingerprint.get());
-        }
+        String line = US_ASCII.decode(disk.read(path, MAX_BYTES)).toString();
+        return line.endsWith("\n") && !line.strip().equals(fingerprint.get());
     }
 
     /** Marks the directory as the original. A failure is only logged, because it causes at most a needless skip. */

@@ -3,11 +3,8 @@ package dev.kelpfs.consensus.raft;
 import dev.kelpfs.consensus.state.MasterState;
 import dev.kelpfs.consensus.state.SnapshotFile;
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.disk.Disk.Open;
-import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.wire.kelp.MasterCommand;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -72,14 +69,7 @@ public final class StoredRaftLog {
         List<LogEntryProto> candidates = new ArrayList<>(entries.values());
         // The library keeps a copy of the last applied configuration, whose entry may have been purged.
         Path applied = directory.resolve("current").resolve("raft-meta.conf");
-        if (disk.exists(applied)) {
-            try (DiskFile file = disk.open(applied, Open.READ)) {
-                ByteBuffer content = ByteBuffer.allocate((int) Math.min(file.size(), MAX_ENTRY.getSize()));
-                int read = 0;
-                while (read >= 0 && content.hasRemaining()) read = file.read(content, content.position());
-                candidates.add(LogEntryProto.parseFrom(content.flip()));
-            }
-        }
+        if (disk.exists(applied)) candidates.add(LogEntryProto.parseFrom(disk.read(applied, MAX_ENTRY.getSizeInt())));
         return candidates.stream()
                 .filter(LogEntryProto::hasConfigurationEntry)
                 .sorted(Comparator.comparingLong(LogEntryProto::getIndex).reversed())

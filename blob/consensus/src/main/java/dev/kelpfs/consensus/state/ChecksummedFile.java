@@ -5,7 +5,6 @@ import dev.kelpfs.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.zip.CRC32C;
 
 /**
@@ -32,14 +31,7 @@ public final class ChecksummedFile {
                 .putInt(crc(ByteBuffer.wrap(content)))
                 .put(content)
                 .flip();
-        Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
-        disk.delete(temporary);
-        try (DiskFile file = disk.open(temporary, Disk.Open.CREATE_NEW)) {
-            file.write(out, 0);
-            file.sync();
-        }
-        disk.rename(temporary, path);
-        disk.syncDirectory(Objects.requireNonNull(path.getParent()));
+        disk.replace(path, out);
     }
 
     /**

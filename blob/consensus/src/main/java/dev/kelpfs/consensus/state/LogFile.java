@@ -158,10 +158,7 @@ final class LogFile implements Closeable {
             throw new CorruptStateException(
                     path, MAX_BYTES, "its size of " + size + " bytes exceeds the maximum for a valid state file");
         ByteBuffer content = ByteBuffer.allocate((int) size);
-        while (content.hasRemaining()) {
-            if (file.read(content, content.position()) < 0)
-                throw new CorruptStateException(path, content.position(), "unexpected end of file");
-        }
+        if (!file.fill(content, 0)) throw new CorruptStateException(path, content.position(), "unexpected end of file");
         return content.flip();
     }
 

@@ -22,9 +22,7 @@ public final class LargeIndexRows {
         long size = idx.size();
         if (size == 0 || size % ROW_BYTES != 0) return false;
         ByteBuffer rows = ByteBuffer.allocate((int) Math.min(size, SAMPLE_ROWS * ROW_BYTES));
-        while (rows.hasRemaining()) {
-            if (idx.read(rows, rows.position()) < 0) return false;
-        }
+        if (!idx.fill(rows, 0)) return false;
         int matched = 0;
         for (int at = 0; at < rows.limit(); at += ROW_BYTES) {
             long units = (rows.get(at + 12) & 0xffL) << 32 | Integer.toUnsignedLong(rows.getInt(at + 8));
@@ -37,9 +35,7 @@ public final class LargeIndexRows {
 
     private static boolean matchesRecord(DiskFile dat, long keyBits, long offset, int bodyBytes) throws IOException {
         ByteBuffer head = ByteBuffer.allocate(NeedleHeader.BYTES);
-        while (head.hasRemaining()) {
-            if (dat.read(head, offset + head.position()) < 0) return false;
-        }
+        if (!dat.fill(head, offset)) return false;
         NeedleHeader header = NeedleHeader.decode(head, 0);
         return header.key().bits() == keyBits && header.bodyBytes() == bodyBytes;
     }

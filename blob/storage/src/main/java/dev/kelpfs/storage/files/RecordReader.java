@@ -157,11 +157,9 @@ public final class RecordReader {
     /** Fills the buffer, leaving its position at the limit. */
     public static void readFully(DiskFile file, Path path, ByteBuffer target, long from, long recordOffset)
             throws IOException {
-        int start = target.position();
-        while (target.hasRemaining()) {
-            if (file.read(target, from + target.position() - start) < 0) {
-                throw new CorruptRecordException(path, recordOffset, "unexpected end of file inside the record");
-            }
+
+        if (!file.fill(target, from)) {
+            throw new CorruptRecordException(path, recordOffset, "unexpected end of file inside the record");
         }
     }
 

@@ -38,8 +38,7 @@ public record Superblock(RecordVersion version, ReplicaPlacement placement, Ttl 
      */
     public static Superblock read(DiskFile dat, Path file) throws IOException {
         ByteBuffer head = ByteBuffer.allocate(BYTES);
-        while (head.hasRemaining()) {
-            if (dat.read(head, head.position()) >= 0) continue;
+        if (!dat.fill(head, 0)) {
             throw new VolumeRejectedException(file + " is too short for a superblock (" + dat.size()
                     + " bytes); delete it if the volume was never used, otherwise restore it from a copy");
         }

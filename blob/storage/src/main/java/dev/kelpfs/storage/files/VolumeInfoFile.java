@@ -123,15 +123,7 @@ public final class VolumeInfoFile {
 
     /** Replaces the file atomically and durably. */
     public static void write(Disk disk, Path path, VolumeInfo info) throws IOException {
-        Path staged = path.resolveSibling(path.getFileName() + ".tmp");
-        disk.delete(staged);
-        try (DiskFile file = disk.open(staged, Open.CREATE_NEW)) {
-            file.write(ByteBuffer.wrap(format(info).getBytes(StandardCharsets.UTF_8)), 0);
-            file.sync();
-        }
-        disk.rename(staged, path);
-        Path directory = path.toAbsolutePath().getParent();
-        if (directory != null) disk.syncDirectory(directory);
+        disk.replace(path, StandardCharsets.UTF_8.encode(format(info)));
     }
 
     /** Formats the info as JSON. */

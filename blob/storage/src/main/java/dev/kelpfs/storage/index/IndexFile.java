@@ -46,11 +46,8 @@ public final class IndexFile {
     }
 
     static void fill(DiskFile file, ByteBuffer chunk, long offset) throws IOException {
-        while (chunk.hasRemaining()) {
-            if (file.read(chunk, offset + chunk.position()) < 0) {
-                throw new IOException(
-                        "index file was truncated while reading at offset " + (offset + chunk.position()));
-            }
+        if (!file.fill(chunk, offset + chunk.position())) {
+            throw new IOException("index file was truncated while reading at offset " + (offset + chunk.position()));
         }
     }
 }

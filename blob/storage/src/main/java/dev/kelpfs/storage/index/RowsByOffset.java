@@ -98,10 +98,8 @@ public final class RowsByOffset {
 
     private void visit(long number, IndexFile.Rows visitor) throws IOException {
         row.clear();
-        while (row.hasRemaining()) {
-            if (idx.read(row, number * IndexRow.BYTES + row.position()) < 0) {
-                throw new IOException("index file was truncated while reading row " + number);
-            }
+        if (!idx.fill(row, number * IndexRow.BYTES)) {
+            throw new IOException("index file was truncated while reading row " + number);
         }
         visitor.row(number, IndexRow.keyBits(row, 0), IndexRow.entry(row, 0));
     }

@@ -67,9 +67,7 @@ public final class IndexCheck {
     private void compare(long keyBits, long entry, boolean contiguous) throws IOException {
         long offset = IndexEntry.offset(entry);
         start.clear();
-        while (start.hasRemaining()) {
-            if (dat.read(start, offset + start.position()) < 0) break;
-        }
+        dat.fill(start, offset);
         // Skip rows that point past the end of the data file; they are tracked separately.
         if (start.position() < NeedleHeader.BYTES + version.tailBytes()) return;
         NeedleHeader header = NeedleHeader.decode(start, 0);

@@ -76,18 +76,14 @@ final class KeyEvidence {
     }
 
     private boolean isFilled(long offset) throws IOException {
-        while (start.hasRemaining()) {
-            if (dat.read(start, offset + start.position()) < 0) return false;
-        }
+        if (!dat.fill(start, offset + start.position())) return false;
         return true;
     }
 
     /** Returns whether the record at the offset is explicitly marked as a live empty file with this key. */
     boolean isLiveEmpty(long offset, long keyBits) throws IOException {
         ByteBuffer record = ByteBuffer.allocate((int) version.recordBytes(0));
-        while (record.hasRemaining()) {
-            if (dat.read(record, offset + record.position()) < 0) return false;
-        }
+        if (!dat.fill(record, offset)) return false;
         NeedleHeader header = NeedleHeader.decode(record.flip(), 0);
         return header.key().bits() == keyBits
                 && header.bodyBytes() == 0

@@ -149,10 +149,7 @@ final class PreviousIndex {
         for (long end = newIndex.size(); end > start; end -= chunk.limit()) {
             chunk.clear().limit((int) Math.min(chunk.capacity(), end - start));
             long from = end - chunk.limit();
-            while (chunk.hasRemaining()) {
-                if (newIndex.read(chunk, from + chunk.position()) < 0)
-                    throw new IOException("the new index was unexpectedly truncated");
-            }
+            if (!newIndex.fill(chunk, from)) throw new IOException("the new index was unexpectedly truncated");
             newIndex.write(chunk.flip(), from + IndexRow.BYTES);
         }
         report.row();

@@ -116,11 +116,9 @@ final class RecordCopier {
         ByteBuffer piece = source.scratch();
         for (long at = from; at < to; at += piece.limit()) {
             piece.clear().limit((int) Math.min(piece.capacity(), to - at));
-            while (piece.hasRemaining()) {
-                if (source.file().read(piece, at + piece.position()) < 0) {
-                    throw new CorruptRecordException(
-                            source.path(), recordOffset, "unexpected end of file inside the record");
-                }
+            if (!source.file().fill(piece, at)) {
+                throw new CorruptRecordException(
+                        source.path(), recordOffset, "unexpected end of file inside the record");
             }
             piece.flip();
             if (crc != null) crc.update(piece.duplicate());

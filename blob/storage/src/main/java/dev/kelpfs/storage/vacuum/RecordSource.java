@@ -83,9 +83,7 @@ final class RecordSource {
         window.clear().limit(readBytes);
         windowStart = offset;
         windowEnd = offset;
-        while (window.hasRemaining()) {
-            if (file.read(window, offset + window.position()) < 0) break;
-        }
+        file.fill(window, offset);
         windowEnd = offset + window.position();
         window.clear();
     }

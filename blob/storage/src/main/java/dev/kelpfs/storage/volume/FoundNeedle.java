@@ -108,9 +108,7 @@ public final class FoundNeedle implements AutoCloseable {
         int limit = target.limit();
         target.limit((int) recordBytes());
         try {
-            while (target.hasRemaining()) {
-                if (file.data().read(target, offset + target.position()) < 0) break;
-            }
+            file.data().fill(target, offset + target.position());
             device.deviceWorked();
         } catch (DeviceErrorException e) {
             device.deviceFailed();

@@ -173,9 +173,7 @@ public final class PinnedFiles implements AutoCloseable {
 
     private boolean isBodiless(long keyBits, long offset) throws IOException {
         start.clear();
-        while (start.hasRemaining()) {
-            if (generation.dat.read(start, offset + start.position()) < 0) break;
-        }
+        generation.dat.fill(start, offset);
         start.flip();
         if (start.limit() < NeedleHeader.BYTES + generation.version.tailBytes()) return false;
         NeedleHeader header = NeedleHeader.decode(start, 0);

@@ -3,14 +3,11 @@ package dev.kelpfs.volume.admin;
 import static dev.kelpfs.volume.grpc.CallResponses.failed;
 
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.disk.Disk.Open;
-import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.wire.volume.VolumeServerState;
 import io.grpc.StatusException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Objects;
 
 /**
  * Tracks whether this server is in maintenance mode, in which it rejects gRPC calls that modify volumes; HTTP reads and
@@ -39,12 +36,8 @@ public final class MaintenanceState {
     public static MaintenanceState open(Disk disk, Path directory) throws IOException {
         Path path = directory.resolve(FILE);
         if (!disk.exists(path)) return new MaintenanceState(disk, path, VolumeServerState.getDefaultInstance());
-        try (DiskFile file = disk.open(path, Open.READ)) {
-            ByteBuffer content = ByteBuffer.allocate((int) Math.min(file.size(), 1 << 10));
-            while (content.hasRemaining()) {
-                if (file.read(content, content.position()) < 0) break;
-            }
-            return new MaintenanceState(disk, path, VolumeServerState.parseFrom(content.flip()));
+        try {
+            return new MaintenanceState(disk, path, VolumeServerState.parseFrom(disk.read(path, 1 << 10)));
         } catch (IOException e) {
             throw new IOException(
                     "cannot parse " + path + " (" + e.getMessage() + "); delete it to clear maintenance mode", e);
@@ -69,14 +62,7 @@ public final class MaintenanceState {
         }
         VolumeServerState next =
                 requested.toBuilder().setVersion(state.getVersion() + 1).build();
-        Path staged = path.resolveSibling(FILE + ".tmp");
-        disk.delete(staged);
-        try (DiskFile file = disk.open(staged, Open.CREATE_NEW)) {
-            file.write(ByteBuffer.wrap(next.toByteArray()), 0);
-            file.sync();
-        }
-        disk.rename(staged, path);
-        disk.syncDirectory(Objects.requireNonNull(path.getParent()));
+        disk.replace(path, ByteBuffer.wrap(next.toByteArray()));
         state = next;
         return next;
     }

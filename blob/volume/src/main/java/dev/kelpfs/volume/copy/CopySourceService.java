@@ -218,11 +218,9 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
     }
 
     private static void fill(SourceFile source, ByteBuffer piece, long at) throws IOException {
-        while (piece.hasRemaining()) {
-            if (source.file().read(piece, at + piece.position()) < 0) {
-                throw new IOException("file was truncated during the copy: ends at " + (at + piece.position())
-                        + ", expected " + source.bytes() + " bytes");
-            }
+        if (!source.file().fill(piece, at + piece.position())) {
+            throw new IOException("file was truncated during the copy: ends at " + (at + piece.position())
+                    + ", expected " + source.bytes() + " bytes");
         }
     }
 

@@ -10,7 +10,6 @@ import dev.kelpfs.storage.files.VolumeName;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.storage.volume.VolumeStats;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -65,15 +64,9 @@ final class Savepoint {
 
     private void read() throws IOException {
         if (!disk.exists(state())) return;
-        String text;
-        try (DiskFile file = disk.open(state(), Open.READ)) {
-            ByteBuffer content = ByteBuffer.allocate((int) file.size());
-            while (content.hasRemaining()) {
-                if (file.read(content, content.position()) <= 0)
-                    throw new IOException(state() + " was truncated while being read");
-            }
-            text = new String(content.array(), StandardCharsets.UTF_8);
-        }
+        String text = StandardCharsets.UTF_8
+                .decode(disk.read(state(), Integer.MAX_VALUE))
+                .toString();
         List<String> lines = text.lines().toList();
         label = lines.getFirst();
         for (String line : lines.subList(1, lines.size())) {
@@ -109,13 +102,7 @@ final class Savepoint {
                     .append('\n');
         }
         disk.createDirectories(directory);
-        Path staged = directory.resolve("state.new");
-        try (DiskFile file = disk.open(staged, Open.CREATE_NEW)) {
-            file.write(ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8)), 0);
-            file.sync();
-        }
-        disk.rename(staged, state());
-        disk.syncDirectory(directory);
+        disk.replace(state(), StandardCharsets.UTF_8.encode(text.toString()));
         label = newLabel;
     }
 

@@ -454,9 +454,7 @@ public final class VolumeBackup implements AutoCloseable {
 
     private static ByteBuffer piece(DiskFile file, long offset, long end) throws IOException {
         ByteBuffer piece = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, end - offset));
-        while (piece.hasRemaining()) {
-            if (file.read(piece, offset + piece.position()) <= 0) break;
-        }
+        file.fill(piece, offset);
         return piece.flip();
     }
 

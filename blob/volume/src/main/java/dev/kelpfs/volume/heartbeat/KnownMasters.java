@@ -2,14 +2,11 @@ package dev.kelpfs.volume.heartbeat;
 
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.disk.DiskFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +54,8 @@ public final class KnownMasters {
         String cluster = "";
         try {
             if (!disk.exists(file)) return Content.EMPTY;
-            String text = read();
+            String text =
+                    StandardCharsets.UTF_8.decode(disk.read(file, MAX_BYTES)).toString();
             for (String line : text.lines().toList()) {
                 if (line.startsWith(CLUSTER))
                     cluster = line.substring(CLUSTER.length()).strip();
@@ -75,30 +73,14 @@ public final class KnownMasters {
         return file.toString();
     }
 
-    private String read() throws IOException {
-        try (DiskFile content = disk.open(file, Disk.Open.READ)) {
-            int size = (int) Math.min(MAX_BYTES, content.size());
-            ByteBuffer bytes = ByteBuffer.allocate(size);
-            while (bytes.hasRemaining() && content.read(bytes, bytes.position()) > 0) {}
-            return StandardCharsets.UTF_8.decode(bytes.flip()).toString();
-        }
-    }
-
     /** Replaces the file. Failures are logged and otherwise ignored. */
     void store(Content state) {
         StringBuilder text = new StringBuilder();
         if (!state.cluster().isEmpty())
             text.append(CLUSTER).append(state.cluster()).append('\n');
         state.masters().forEach(master -> text.append(master.withBothPorts()).append('\n'));
-        Path temporary = file.resolveSibling(FILE + ".tmp");
         try {
-            disk.delete(temporary);
-            try (DiskFile content = disk.open(temporary, Disk.Open.CREATE_NEW)) {
-                content.write(ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8)), 0);
-                content.sync();
-            }
-            disk.rename(temporary, file);
-            disk.syncDirectory(Objects.requireNonNull(file.getParent()));
+            disk.replace(file, StandardCharsets.UTF_8.encode(text.toString()));
         } catch (IOException e) {
             LOG.warn("Failed to write the master list to {}: {}", file, e.getMessage());
         }

@@ -4,9 +4,7 @@ import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.disk.DeviceErrorException;
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.storage.Store;
-import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.FoundNeedle;
@@ -16,14 +14,12 @@ import dev.kelpfs.volume.ec.ErasureCodedVolume;
 import dev.kelpfs.volume.ec.ErasureCodedVolumes;
 import dev.kelpfs.wire.kelp.CorruptionResponse;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -196,40 +192,25 @@ public final class CorruptRecords {
     }
 
     private void load() throws IOException {
-        try (DiskFile content = disk.open(file, Disk.Open.READ)) {
-            ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(MAX_RECORDS * MAX_LINE_BYTES, content.size()));
-            RecordReader.readFully(content, file, bytes, 0, 0);
-            for (String line : StandardCharsets.US_ASCII
-                    .decode(bytes.flip())
-                    .toString()
-                    .lines()
-                    .toList()) {
-                int comma = line.indexOf(',');
-                VolumeId volume = new VolumeId(Integer.parseUnsignedInt(line.substring(0, Math.max(0, comma))));
-                records.put(
-                        new Id(volume, new NeedleKey(Long.parseUnsignedLong(line.substring(comma + 1), 16))), UNKNOWN);
-            }
+        String text = StandardCharsets.US_ASCII
+                .decode(disk.read(file, MAX_RECORDS * MAX_LINE_BYTES))
+                .toString();
+        for (String line : text.lines().toList()) {
+            int comma = line.indexOf(',');
+            VolumeId volume = new VolumeId(Integer.parseUnsignedInt(line.substring(0, Math.max(0, comma))));
+            records.put(new Id(volume, new NeedleKey(Long.parseUnsignedLong(line.substring(comma + 1), 16))), UNKNOWN);
         }
     }
 
     private void save() {
-        Path temporary = file.resolveSibling(FILE + ".tmp");
+
         updating.lock();
         try {
             StringBuilder text = new StringBuilder();
             for (Id id : records.keySet())
                 text.append(id.volume).append(',').append(id.key).append('\n');
-            disk.delete(temporary);
-            if (text.isEmpty()) {
-                disk.delete(file);
-                return;
-            }
-            try (DiskFile content = disk.open(temporary, Disk.Open.CREATE_NEW)) {
-                content.write(StandardCharsets.US_ASCII.encode(text.toString()), 0);
-                content.sync();
-            }
-            disk.rename(temporary, file);
-            disk.syncDirectory(Objects.requireNonNull(file.getParent()));
+            if (text.isEmpty()) disk.delete(file);
+            else disk.replace(file, StandardCharsets.US_ASCII.encode(text.toString()));
         } catch (IOException e) {
             LOG.warn("failed to write {}: {}", file, e.getMessage());
         } finally {

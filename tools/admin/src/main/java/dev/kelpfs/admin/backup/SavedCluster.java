@@ -120,14 +120,7 @@ public final class SavedCluster implements AutoCloseable {
      * @param clusterId empty if the masters do not report one
      */
     void assign(String clusterId) throws IOException {
-        Path staged = directory.resolve("cluster.new");
-        disk.delete(staged);
-        try (DiskFile file = disk.open(staged, Open.CREATE_NEW)) {
-            file.write(ByteBuffer.wrap(clusterId.getBytes(StandardCharsets.UTF_8)), 0);
-            file.sync();
-        }
-        disk.rename(staged, cluster());
-        disk.syncDirectory(directory);
+        disk.replace(cluster(), StandardCharsets.UTF_8.encode(clusterId));
     }
 
     /** Reads up to {@code maxBytes} from the end of a file. */
@@ -135,10 +128,8 @@ public final class SavedCluster implements AutoCloseable {
         try (DiskFile file = disk.open(path, Open.READ)) {
             long size = file.size();
             ByteBuffer end = ByteBuffer.allocate((int) Math.min(maxBytes, size));
-            while (end.hasRemaining()) {
-                if (file.read(end, size - end.remaining()) <= 0)
-                    throw new IOException(path + " was truncated while being read");
-            }
+            if (!file.fill(end, size - end.remaining()))
+                throw new IOException(path + " was truncated while being read");
             return ByteString.copyFrom(end.flip());
         }
     }

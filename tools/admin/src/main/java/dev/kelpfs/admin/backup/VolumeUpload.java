@@ -110,10 +110,7 @@ final class VolumeUpload {
                     .build());
             for (long sent = 0; sent < size; ) {
                 ByteBuffer piece = ByteBuffer.allocate((int) Math.min(MESSAGE_BYTES, size - sent));
-                while (piece.hasRemaining()) {
-                    if (file.read(piece, sent + piece.position()) <= 0)
-                        throw new IOException(path + " was truncated during the upload");
-                }
+                if (!file.fill(piece, sent)) throw new IOException(path + " was truncated during the upload");
                 call.send(ReceiveFileRequest.newBuilder()
                         .setFileContent(ByteString.copyFrom(piece.flip()))
                         .build());

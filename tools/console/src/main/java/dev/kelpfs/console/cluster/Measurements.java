@@ -98,10 +98,8 @@ public final class Measurements implements AutoCloseable {
     private void read(Path path) {
         Disk disk = environment.disk();
         if (!disk.exists(path)) return;
-        try (DiskFile stored = disk.open(path, Disk.Open.READ)) {
-            ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(stored.size(), MAX_FILE_BYTES));
-            while (bytes.hasRemaining() && stored.read(bytes, bytes.position()) > 0) {}
-            history.read(bytes.array());
+        try {
+            history.read(disk.read(path, MAX_FILE_BYTES).array());
         } catch (IOException | IllegalArgumentException e) {
             LOG.warn("resetting the console's chart history because {} cannot be read: {}", path, e.getMessage());
         }

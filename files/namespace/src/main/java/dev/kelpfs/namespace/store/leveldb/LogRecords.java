@@ -52,7 +52,7 @@ final class LogRecords {
         ByteBuffer block = ByteBuffer.allocate(BLOCK).order(ByteOrder.LITTLE_ENDIAN);
         try (DiskFile file = disk.open(path, Disk.Open.READ)) {
             for (long at = 0; at < file.size(); at += BLOCK) {
-                CheckedBytes.fill(block.clear(), file, at);
+                file.fill(block.clear(), at);
                 records.addAll(block.flip());
             }
         } catch (IOException e) {

@@ -81,8 +81,7 @@ final class TableFile implements AutoCloseable {
 
     private byte[] bytes(long from, int length) throws IOException {
         ByteBuffer target = ByteBuffer.allocate(length);
-        CheckedBytes.fill(target, file, from);
-        if (target.hasRemaining()) throw new IOException("file ends before byte " + (from + length));
+        if (!file.fill(target, from)) throw new IOException("file ends before byte " + (from + length));
         return target.array();
     }
 

@@ -4,9 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.protobuf.CodedInputStream;
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.disk.DiskFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,11 +50,7 @@ final class TableList {
     }
 
     private static String current(Path path, Disk disk) throws IOException {
-        try (DiskFile file = disk.open(path, Disk.Open.READ)) {
-            ByteBuffer name = ByteBuffer.allocate(MAX_NAME_BYTES);
-            CheckedBytes.fill(name, file, 0);
-            return US_ASCII.decode(name.flip()).toString().strip();
-        }
+        return US_ASCII.decode(disk.read(path, MAX_NAME_BYTES)).toString().strip();
     }
 
     private void add(CodedInputStream record) throws IOException {
