@@ -8,15 +8,12 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A pool of platform threads for blocking I/O on one disk. Both the pool and its queue are bounded; when both are full,
  * new tasks are rejected with {@link RejectedExecutionException}. Idle threads time out.
  */
 final class DiskThreads implements Executor, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(DiskThreads.class);
     private static final int IDLE_SECONDS = 10;
     private static final int CLOSE_SECONDS = 60;
 
@@ -48,15 +45,7 @@ final class DiskThreads implements Executor, AutoCloseable {
      * is thrown at the end.
      */
     <T> void forEach(Collection<T> items, Consumer<T> work) {
-        ParallelWork<T> shared = new ParallelWork<>(items, work);
-        int extraThreads = Math.min(threads, items.size() - 1);
-        try {
-            for (int i = 0; i < extraThreads; i++) pool.execute(shared::processItems);
-        } catch (RejectedExecutionException | OutOfMemoryError e) {
-            LOG.debug("no threads available for {} more tasks: {}", items.size(), e.getMessage());
-        }
-        shared.processItems();
-        shared.await();
+        ParallelWork.run(items, pool, threads, work::accept);
     }
 
     /** Stops accepting tasks and waits for those in progress. */

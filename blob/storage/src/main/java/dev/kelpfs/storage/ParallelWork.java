@@ -3,15 +3,26 @@ package dev.kelpfs.storage;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Collection;
 import java.util.Iterator;
-import java.util.function.Consumer;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A batch of items that any number of threads can process cooperatively. Threads that join after all items are claimed
  * return immediately.
  */
-final class ParallelWork<T> {
-    private final Consumer<T> work;
+final class ParallelWork<T, E extends Exception> {
+    private static final Logger LOG = LoggerFactory.getLogger(ParallelWork.class);
+
+    /** Processes one item. */
+    @FunctionalInterface
+    interface Work<T, E extends Exception> {
+        void accept(T item) throws E;
+    }
+
+    private final Work<T, E> work;
 
     /** The unclaimed items. Guarded by {@code this}, as are all fields below. */
     @GuardedBy("this")
@@ -23,9 +34,25 @@ final class ParallelWork<T> {
     @GuardedBy("this")
     private @Nullable Throwable failure;
 
-    ParallelWork(Collection<T> items, Consumer<T> work) {
+    ParallelWork(Collection<T> items, Work<T, E> work) {
         this.remaining = items.iterator();
         this.work = work;
+    }
+
+    /**
+     * Processes all items on up to {@code helpers} tasks of an executor and on the calling thread, which does all the work
+     * if no task can be started. The first failure is rethrown at the end, with any others added as suppressed.
+     */
+    static <T, E extends Exception> void run(Collection<T> items, Executor threads, int helpers, Work<T, E> work)
+            throws E {
+        ParallelWork<T, E> shared = new ParallelWork<>(items, work);
+        try {
+            for (int i = 0; i < Math.min(helpers, items.size() - 1); i++) threads.execute(shared::processItems);
+        } catch (RejectedExecutionException | OutOfMemoryError e) {
+            LOG.debug("no threads available for {} more tasks: {}", items.size(), e.getMessage());
+        }
+        shared.processItems();
+        shared.await();
     }
 
     /** Processes items until all have been claimed. Never throws; failures are rethrown by {@link #await}. */
@@ -40,7 +67,7 @@ final class ParallelWork<T> {
             @Nullable Throwable thrown = null;
             try {
                 work.accept(item);
-            } catch (RuntimeException | Error e) {
+            } catch (Exception | Error e) {
                 thrown = e;
             } finally {
                 done(thrown);
@@ -56,7 +83,8 @@ final class ParallelWork<T> {
     }
 
     /** Waits until all threads have finished, then rethrows any failure. Call after {@link #processItems}. */
-    synchronized void await() {
+    @SuppressWarnings("unchecked") // The work throws no checked exception other than E.
+    synchronized void await() throws E {
         boolean interrupted = false;
         while (running > 0) {
             try {
@@ -67,6 +95,6 @@ final class ParallelWork<T> {
         }
         if (interrupted) Thread.currentThread().interrupt();
         if (failure instanceof Error error) throw error;
-        if (failure instanceof RuntimeException exception) throw exception;
+        if (failure != null) throw (E) failure;
     }
 }

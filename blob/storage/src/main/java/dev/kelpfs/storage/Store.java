@@ -132,7 +132,7 @@ public final class Store implements AutoCloseable {
 
     /** Mounts volumes whose files were added since the last call. */
     public synchronized void loadNew() throws IOException {
-        ParallelTasks.run(directories, Thread.ofPlatform().factory(), DataDirectory::loadNew);
+        ParallelWork.run(directories, Thread.ofPlatform()::start, directories.size(), DataDirectory::loadNew);
         for (DataDirectory directory : directories) {
             directory.volumes().forEach(serving::putIfAbsent);
         }

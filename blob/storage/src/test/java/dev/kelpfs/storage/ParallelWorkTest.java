@@ -65,8 +65,9 @@ class ParallelWorkTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 20})
     void processesEveryDirectoryAndReportsAllFailures(int startableThreads) {
-        Throwable caught =
-                catchThrowable(() -> ParallelTasks.run(ITEMS, new LimitedThreadFactory(startableThreads), item -> {
+        LimitedThreadFactory threads = new LimitedThreadFactory(startableThreads);
+        Throwable caught = catchThrowable(
+                () -> ParallelWork.run(ITEMS, task -> threads.newThread(task).start(), ITEMS.size(), item -> {
                     done.add(item);
                     if (item == 3) throw new IOException("3");
                     if (item == 4) throw new IllegalStateException("4");
