@@ -2,8 +2,8 @@ package dev.kelpfs.rpc;
 
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import java.io.IOException;
-import java.util.concurrent.TimeUnit;
+import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -13,17 +13,29 @@ import java.util.concurrent.locks.ReentrantLock;
  * because gRPC delivers the on-ready callback there.
  */
 public final class StreamingResponse<T> {
-    private static final long TIMEOUT_MINUTES = 5;
+    private static final Duration DEFAULT_STALL_TIMEOUT = Duration.ofMinutes(5);
 
     private final ServerCallStreamObserver<T> call;
+    private final Duration stallTimeout;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
     /** Creates the sender. Must be called inside the service method. */
     public StreamingResponse(StreamObserver<T> out) {
+        this(out, DEFAULT_STALL_TIMEOUT);
+    }
+
+    /** Creates a sender that treats a client as disconnected once it has read nothing for {@code stallTimeout}. */
+    public StreamingResponse(StreamObserver<T> out, Duration stallTimeout) {
+        this.stallTimeout = stallTimeout;
         this.call = (ServerCallStreamObserver<T>) out;
         call.setOnReadyHandler(this::wake);
         call.setOnCancelHandler(this::wake);
+    }
+
+    /** Returns the call, for completing it. */
+    public StreamObserver<T> observer() {
+        return call;
     }
 
     private void wake() {
@@ -44,7 +56,7 @@ public final class StreamingResponse<T> {
      * Blocks until the stream is writable, then sends a message. The message's buffers may be reused once this method
      * returns.
      *
-     * @throws ClientDisconnectedException if the client has disconnected or has read nothing for five minutes
+     * @throws ClientDisconnectedException if the client has disconnected or has read nothing for the stall timeout, by default five minutes
      */
     public void send(T message) throws ClientDisconnectedException {
         awaitWritable();
@@ -63,12 +75,12 @@ public final class StreamingResponse<T> {
         if (call.isReady()) return;
         lock.lock();
         try {
-            long remainingNanos = TimeUnit.MINUTES.toNanos(TIMEOUT_MINUTES);
+            long remainingNanos = stallTimeout.toNanos();
             while (!call.isReady()) {
                 if (call.isCancelled()) throw new ClientDisconnectedException("the client has disconnected");
                 if (remainingNanos <= 0) {
                     throw new ClientDisconnectedException(
-                            "the client has read nothing for " + TIMEOUT_MINUTES + " minutes");
+                            "the client has read nothing for " + stallTimeout.toMinutes() + " minutes");
                 }
                 remainingNanos = changed.awaitNanos(remainingNanos);
             }
@@ -81,7 +93,7 @@ public final class StreamingResponse<T> {
     }
 
     /** Thrown when the client of a streaming call has disconnected or stopped reading. */
-    public static final class ClientDisconnectedException extends IOException {
+    public static final class ClientDisconnectedException extends InterruptedIOException {
         private static final long serialVersionUID = 1L;
 
         ClientDisconnectedException(String message) {

@@ -7,12 +7,14 @@ import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
 import dev.kelpfs.namespace.subscription.Subscription.LogTruncatedException;
 import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.ResponseTrailers;
+import dev.kelpfs.rpc.StreamingResponse;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +26,15 @@ import org.slf4j.LoggerFactory;
 final class CallCompletion {
     private static final Logger LOG = LoggerFactory.getLogger(CallCompletion.class);
 
+    /** A client that makes no progress for this long is treated as disconnected. */
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(10);
+
     private CallCompletion() {}
+
+    /** Returns the sender of a call's streamed responses. Must be called inside the service method. */
+    static <T> StreamingResponse<T> sender(StreamObserver<T> out) {
+        return new StreamingResponse<>(out, STALL_TIMEOUT);
+    }
 
     /** Runs a unary call and sends its response or error. */
     static <T> void respond(StreamObserver<T> out, Callable<T> work) {
@@ -42,11 +52,11 @@ final class CallCompletion {
     /** The body of a server-streaming call. */
     @FunctionalInterface
     interface Streaming<T> {
-        void run(ResponseStream<T> out) throws Exception;
+        void run(StreamingResponse<T> out) throws Exception;
     }
 
     /** Runs a server-streaming call, then completes the stream or sends the error. */
-    static <T> void stream(ResponseStream<T> out, Streaming<T> work) {
+    static <T> void stream(StreamingResponse<T> out, Streaming<T> work) {
         try {
             work.run(out);
         } catch (Exception e) {

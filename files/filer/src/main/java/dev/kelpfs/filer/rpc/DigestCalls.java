@@ -3,6 +3,7 @@ package dev.kelpfs.filer.rpc;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filer.copy.Digests;
 import dev.kelpfs.namespace.Namespace;
+import dev.kelpfs.rpc.StreamingResponse;
 import dev.kelpfs.wire.kelp.DigestsRequest;
 import dev.kelpfs.wire.kelp.DirectoryDigest;
 import dev.kelpfs.wire.kelp.FilerDigestsGrpc;
@@ -26,7 +27,7 @@ public final class DigestCalls extends FilerDigestsGrpc.FilerDigestsImplBase {
 
     @Override
     public void digests(DigestsRequest request, StreamObserver<DirectoryDigest> out) {
-        ResponseStream<DirectoryDigest> stream = new ResponseStream<>(out);
+        StreamingResponse<DirectoryDigest> stream = CallCompletion.sender(out);
         threads.execute(() -> CallCompletion.stream(
                 stream, responses -> digests.of(EntryPath.parse(request.getDirectory()), responses::send)));
     }

@@ -11,6 +11,7 @@ import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.WriteOptions;
 import dev.kelpfs.namespace.changelog.Origin;
+import dev.kelpfs.rpc.StreamingResponse;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.kelp.EntryOutcome;
 import dev.kelpfs.wire.kelp.EntryRefusal;
@@ -41,7 +42,7 @@ final class EntryTransaction {
 
     private final EntryTree namespace;
     private final ManifestWriter manifestWriter;
-    private final ResponseStream<TransactionResponse> out;
+    private final StreamingResponse<TransactionResponse> out;
     private final QueuedRequests<TransactionRequest> requests;
     private final List<Written> written = new ArrayList<>();
     private Origin origin = Origin.LOCAL;
@@ -53,7 +54,7 @@ final class EntryTransaction {
             EntryTree namespace, ManifestWriter manifestWriter, StreamObserver<TransactionResponse> responses) {
         this.namespace = namespace;
         this.manifestWriter = manifestWriter;
-        this.out = new ResponseStream<>(responses);
+        this.out = CallCompletion.sender(responses);
         this.requests = new QueuedRequests<>(responses);
     }
 

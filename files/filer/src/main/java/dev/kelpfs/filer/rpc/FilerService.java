@@ -20,6 +20,7 @@ import dev.kelpfs.namespace.rules.DefaultPlacement;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.rpc.ResponseTrailers;
+import dev.kelpfs.rpc.StreamingResponse;
 import dev.kelpfs.wire.filer.AppendToEntryRequest;
 import dev.kelpfs.wire.filer.AppendToEntryResponse;
 import dev.kelpfs.wire.filer.AssignVolumeRequest;
@@ -181,7 +182,7 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
      * events.
      */
     private <T> void stream(StreamObserver<T> out, CallCompletion.Streaming<T> work) {
-        ResponseStream<T> stream = new ResponseStream<>(out);
+        StreamingResponse<T> stream = CallCompletion.sender(out);
         threads.execute(() -> CallCompletion.stream(stream, work));
     }
 

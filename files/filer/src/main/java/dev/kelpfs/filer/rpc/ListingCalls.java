@@ -11,6 +11,7 @@ import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.TreeVisitor;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.Origin;
+import dev.kelpfs.rpc.StreamingResponse;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.EventNotification;
 import dev.kelpfs.wire.filer.ListEntriesRequest;
@@ -47,7 +48,7 @@ final class ListingCalls {
         this.defaultLimit = defaultLimit;
     }
 
-    void list(ListEntriesRequest request, EntryTree tree, CallDetails call, ResponseStream<ListEntriesResponse> out)
+    void list(ListEntriesRequest request, EntryTree tree, CallDetails call, StreamingResponse<ListEntriesResponse> out)
             throws StatusException, IOException {
         EntryPath directory = EntryCalls.path(request.getDirectory(), "");
         NameRange range =
@@ -72,7 +73,7 @@ final class ListingCalls {
      * Traverses the tree breadth-first, falling back to depth-first while the directory queue is full in order to bound
      * memory use. A directory is always sent before its contents.
      */
-    void traverse(TraverseBfsMetadataRequest request, ResponseStream<TraverseBfsMetadataResponse> out)
+    void traverse(TraverseBfsMetadataRequest request, StreamingResponse<TraverseBfsMetadataResponse> out)
             throws StatusException, NamespaceException, IOException {
         EntryPath top = EntryCalls.path(request.getDirectory(), "");
         List<EntryPath> excluded =

@@ -3,6 +3,7 @@ package dev.kelpfs.filer.rpc;
 import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.WriteOptions;
+import dev.kelpfs.rpc.StreamingResponse;
 import dev.kelpfs.wire.filer.CreateEntryResponse;
 import dev.kelpfs.wire.filer.DeleteEntryResponse;
 import dev.kelpfs.wire.filer.StreamMutateEntryRequest;
@@ -36,14 +37,14 @@ final class MutationStream {
 
     private final EntryCalls entries;
     private final ListingCalls listings;
-    private final ResponseStream<StreamMutateEntryResponse> out;
+    private final StreamingResponse<StreamMutateEntryResponse> out;
     private final QueuedRequests<StreamMutateEntryRequest> requests;
 
     private MutationStream(
             EntryCalls entries, ListingCalls listings, StreamObserver<StreamMutateEntryResponse> responses) {
         this.entries = entries;
         this.listings = listings;
-        this.out = new ResponseStream<>(responses);
+        this.out = CallCompletion.sender(responses);
         this.requests = new QueuedRequests<>(responses);
     }
 

@@ -4,6 +4,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.recovery.ItemVisitor;
 import dev.kelpfs.namespace.recovery.Recovery;
+import dev.kelpfs.rpc.StreamingResponse;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.kelp.ConfigureRetentionRequest;
 import dev.kelpfs.wire.kelp.DirectorySnapshot;
@@ -125,7 +126,7 @@ public final class RecoveryCalls extends RecoveryGrpc.RecoveryImplBase {
     }
 
     private <T, M> void stream(StreamObserver<M> out, Function<List<T>, M> message, Source<T> source) {
-        ResponseStream<M> stream = new ResponseStream<>(out);
+        StreamingResponse<M> stream = CallCompletion.sender(out);
         threads.execute(() -> CallCompletion.stream(stream, responses -> {
             List<T> items = new ArrayList<>();
             source.visit(item -> {

@@ -7,6 +7,7 @@ import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.subscription.Subscribers;
 import dev.kelpfs.namespace.subscription.Subscribers.Registration;
 import dev.kelpfs.namespace.subscription.Subscription;
+import dev.kelpfs.rpc.StreamingResponse;
 import dev.kelpfs.wire.filer.ListMetadataSubscribersRequest;
 import dev.kelpfs.wire.filer.ListMetadataSubscribersResponse;
 import dev.kelpfs.wire.filer.SubscribeMetadataRequest;
@@ -54,7 +55,7 @@ final class SubscriptionCalls {
             SubscribeMetadataRequest request,
             boolean isLocal,
             CallDetails call,
-            ResponseStream<SubscribeMetadataResponse> out)
+            StreamingResponse<SubscribeMetadataResponse> out)
             throws StatusException, IOException {
         Registration registration = subscribers
                 .register(request, isLocal, call.caller(), self.get(), log.settledNanos())
@@ -72,7 +73,7 @@ final class SubscriptionCalls {
             throw Status.UNAVAILABLE.withDescription("filer is shutting down").asException();
     }
 
-    private Subscription.Sender translating(ResponseStream<SubscribeMetadataResponse> out) {
+    private Subscription.Sender translating(StreamingResponse<SubscribeMetadataResponse> out) {
         FileEvents events = view.events();
         return message -> {
             List<SubscribeMetadataResponse> batch = new ArrayList<>(message.getEventsList());
