@@ -32,20 +32,14 @@ public final class RequestMetrics {
      * @param prefix the metric name prefix; each prefix can be registered only once
      */
     public RequestMetrics(PrometheusRegistry registry, String prefix) {
-        requests = Counter.builder()
-                .name(prefix + "request_total")
-                .help("completed requests")
-                .withoutExemplars()
-                .labelNames("type", "code")
-                .register(registry);
-        seconds = Histogram.builder()
-                .name(prefix + "request_seconds")
-                .help("request latency from receiving the headers to sending the response")
-                .classicOnly()
-                .classicExponentialUpperBounds(FIRST_BUCKET_SECONDS, 2, BUCKETS)
-                .withoutExemplars()
-                .labelNames("type")
-                .register(registry);
+        MetricFactory metrics = new MetricFactory(registry, prefix);
+        requests = metrics.counter("request_total", "completed requests", "type", "code");
+        seconds = metrics.histogram(
+                "request_seconds",
+                "request latency from receiving the headers to sending the response",
+                FIRST_BUCKET_SECONDS,
+                BUCKETS,
+                "type");
         for (RequestKind kind : RequestKind.values()) secondsByKind[kind.ordinal()] = seconds.labelValues(kind.name());
     }
 

@@ -5,11 +5,11 @@ import dev.kelpfs.master.topology.FaultyDiskReport;
 import dev.kelpfs.master.topology.LayoutUse;
 import dev.kelpfs.master.topology.VolumeView;
 import dev.kelpfs.repair.ec.SpaceUsage;
+import dev.kelpfs.serving.MetricFactory;
 import dev.kelpfs.serving.PlainCounter;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
-import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
@@ -31,7 +31,7 @@ public final class MasterMetrics {
     private static final String PREFIX = "SeaweedFS_master_";
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final PrometheusRegistry registry;
+    private final MetricFactory metrics;
     private final PlainCounter heartbeats;
     private final CounterDataPoint created;
     private final CounterDataPoint failedCreations;
@@ -42,19 +42,14 @@ public final class MasterMetrics {
      * Registers the metrics that do not depend on other components. Each master needs a separate Prometheus registry.
      */
     public MasterMetrics(PrometheusRegistry registry, Instant start) {
-        this.registry = registry;
-        heartbeats = plainCounter("received_heartbeats", "heartbeats received, by type");
-        Counter creations = Counter.builder()
-                .name(PREFIX + "volume_creation_total")
-                .help("volume creations by result")
-                .labelNames("result")
-                .withoutExemplars()
-                .register(registry);
+        metrics = new MetricFactory(registry, PREFIX);
+        heartbeats = metrics.plainCounter("received_heartbeats", "heartbeats received, by type");
+        Counter creations = metrics.counter("volume_creation_total", "volume creations by result", "result");
         created = creations.labelValues("success");
         failedCreations = creations.labelValues("failure");
-        slowClients = plainCounter("broadcast_to_full", "streams closed because the client was too slow")
+        slowClients = metrics.plainCounter("broadcast_to_full", "streams closed because the client was too slow")
                 .series(Labels.EMPTY);
-        failedAssignments = plainCounter("pick_for_write_error", "assignments that found no writable volume")
+        failedAssignments = metrics.plainCounter("pick_for_write_error", "assignments that found no writable volume")
                 .series(Labels.EMPTY);
         Gauge.builder()
                 .name(PREFIX + "start_time_seconds")
@@ -73,19 +68,10 @@ public final class MasterMetrics {
                 .set(1);
     }
 
-    private PlainCounter plainCounter(String name, String help) {
-        PlainCounter counter = new PlainCounter(PREFIX + name, help);
-        registry.register(counter);
-        return counter;
-    }
-
     /** Registers gauges that sample leadership and volume layouts on every scrape. */
     public void watch(BooleanSupplier isLeader, Supplier<List<LayoutUse>> layouts) {
-        GaugeWithCallback.builder()
-                .name(PREFIX + "is_leader")
-                .help("1 if this master is the leader")
-                .callback(gauge -> gauge.call(isLeader.getAsBoolean() ? 1 : 0))
-                .register(registry);
+        metrics.gauge(
+                "is_leader", "1 if this master is the leader", gauge -> gauge.call(isLeader.getAsBoolean() ? 1 : 0));
         // Use a single collector for all three gauges, so that each scrape scans the volumes only once.
         MultiCollector layoutCollector = () -> {
             List<LayoutUse> now = layouts.get();
@@ -95,23 +81,23 @@ public final class MasterMetrics {
                             "volume_layout_crowded", "writable volumes that are nearly full", now, LayoutUse::crowded),
                     perLayout("under_replicated_volumes", "under-replicated volumes", now, LayoutUse::underReplicated));
         };
-        registry.register(layoutCollector);
+        metrics.registry().register(layoutCollector);
     }
 
     /** Registers a gauge for disk faults, which a volume server with a frozen disk may be unable to export itself. */
     public void watchDisks(Supplier<List<FaultyDiskReport>> disks) {
-        GaugeWithCallback.builder()
-                .name(PREFIX + "disk_faults")
-                .help("disks that are stalled, failed or full, by volume server")
-                .labelNames("server", "type")
-                .callback(gauge -> disks.get().stream()
+        metrics.gauge(
+                "disk_faults",
+                "disks that are stalled, failed or full, by volume server",
+                gauge -> disks.get().stream()
                         .collect(Collectors.groupingBy(
                                 disk -> List.of(
                                         disk.server().url(), disk.fault().kind().label()),
                                 Collectors.counting()))
                         .forEach((labels, count) ->
-                                gauge.call(count.doubleValue(), labels.getFirst(), labels.getLast())))
-                .register(registry);
+                                gauge.call(count.doubleValue(), labels.getFirst(), labels.getLast())),
+                "server",
+                "type");
     }
 
     /**
@@ -139,7 +125,7 @@ public final class MasterMetrics {
             }
             return new MetricSnapshots(bytes.build(), failures.build());
         };
-        registry.register(collector);
+        metrics.registry().register(collector);
     }
 
     private static GaugeDataPointSnapshot point(String label, String name, long value) {
@@ -151,24 +137,23 @@ public final class MasterMetrics {
 
     /** Registers a gauge with one series per client that holds a lock. */
     public void watchLocks(Supplier<? extends Collection<String>> clients) {
-        GaugeWithCallback.builder()
-                .name(PREFIX + "admin_lock")
-                .help("1 for each client that holds a lock")
-                .labelNames("client")
-                .callback(gauge -> clients.get().forEach(client -> gauge.call(1, client)))
-                .register(registry);
+        metrics.gauge(
+                "admin_lock",
+                "1 for each client that holds a lock",
+                gauge -> clients.get().forEach(client -> gauge.call(1, client)),
+                "client");
     }
 
     /** Registers a gauge for volumes that are under-replicated, over-replicated or have conflicting replicas. */
     public void watchDefects(Supplier<List<VolumeView>> volumes) {
-        GaugeWithCallback.builder()
-                .name(PREFIX + "replica_placement_mismatch")
-                .help("1 for each under- or over-replicated volume")
-                .labelNames("collection", "id")
-                .callback(gauge -> volumes.get()
+        metrics.gauge(
+                "replica_placement_mismatch",
+                "1 for each under- or over-replicated volume",
+                gauge -> volumes.get()
                         .forEach(volume -> gauge.call(
-                                1, volume.key().collection().text(), volume.id().toString())))
-                .register(registry);
+                                1, volume.key().collection().text(), volume.id().toString())),
+                "collection",
+                "id");
     }
 
     private static MetricSnapshot perLayout(

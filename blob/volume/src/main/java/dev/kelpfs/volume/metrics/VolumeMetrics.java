@@ -1,5 +1,6 @@
 package dev.kelpfs.volume.metrics;
 
+import dev.kelpfs.serving.MetricFactory;
 import dev.kelpfs.serving.PlainCounter;
 import dev.kelpfs.serving.RequestKind;
 import dev.kelpfs.serving.RequestMetrics;
@@ -17,7 +18,7 @@ public final class VolumeMetrics {
     private static final int BUCKETS = 24;
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final PrometheusRegistry registry;
+    private final MetricFactory metrics;
     private final RequestMetrics requests;
     private final DistributionDataPoint localWriteSeconds;
     private final Counter events;
@@ -31,44 +32,30 @@ public final class VolumeMetrics {
 
     /** Registers all metrics. A registry can hold only one volume server's metrics. */
     public VolumeMetrics(PrometheusRegistry registry) {
-        this.registry = registry;
+        metrics = new MetricFactory(registry, PREFIX);
         requests = new RequestMetrics(registry, PREFIX);
         replicatedWriteSeconds = requests.secondsOf("writeToReplicas");
         replication = new ReplicationMetrics(this);
         vacuums = new VacuumMetrics(this);
         localWriteSeconds = requests.secondsOf("writeToLocalDisk");
         events = counter("handler_total", "request handler events", "type");
-        disconnections = plainCounter("master_disconnections", "disconnections from a master");
-        readFailures = plainCounter("file_read_failures", "failed reads, excluding missing files");
-        invalidNeedles = plainCounter("file_read_invalid_needles", "records with corrupt content");
-        writeFailures = plainCounter("file_write_failures", "failed writes");
+        disconnections = metrics.plainCounter("master_disconnections", "disconnections from a master");
+        readFailures = metrics.plainCounter("file_read_failures", "failed reads, excluding missing files");
+        invalidNeedles = metrics.plainCounter("file_read_invalid_needles", "records with corrupt content");
+        writeFailures = metrics.plainCounter("file_write_failures", "failed writes");
     }
 
     /** Registers a counter, appending {@code _total} to its name if missing. */
     Counter counter(String name, String help, String... labels) {
-        return Counter.builder()
-                .name(PREFIX + name)
-                .help(help)
-                .withoutExemplars()
-                .labelNames(labels)
-                .register(registry);
+        return metrics.counter(name, help, labels);
     }
 
     PlainCounter plainCounter(String name, String help) {
-        PlainCounter counter = new PlainCounter(PREFIX + name, help);
-        registry.register(counter);
-        return counter;
+        return metrics.plainCounter(name, help);
     }
 
     Histogram histogram(String name, String help, String... labels) {
-        return Histogram.builder()
-                .name(PREFIX + name)
-                .help(help)
-                .classicOnly()
-                .classicExponentialUpperBounds(FIRST_BUCKET_SECONDS, 2, BUCKETS)
-                .withoutExemplars()
-                .labelNames(labels)
-                .register(registry);
+        return metrics.histogram(name, help, FIRST_BUCKET_SECONDS, BUCKETS, labels);
     }
 
     Histogram histogram(String name, String help, double[] upperBounds) {
@@ -78,17 +65,12 @@ public final class VolumeMetrics {
                 .classicOnly()
                 .classicUpperBounds(upperBounds)
                 .withoutExemplars()
-                .register(registry);
+                .register(metrics.registry());
     }
 
     /** Registers a gauge that is computed on every scrape. */
     public void gauge(String name, String help, Consumer<GaugeWithCallback.Callback> values, String... labels) {
-        GaugeWithCallback.builder()
-                .name(PREFIX + name)
-                .help(help)
-                .labelNames(labels)
-                .callback(values)
-                .register(registry);
+        metrics.gauge(name, help, values, labels);
     }
 
     /** Records a finished request. The status is 0 if the client disconnected before the response. */

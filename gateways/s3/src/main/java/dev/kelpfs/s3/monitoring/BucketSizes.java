@@ -8,11 +8,11 @@ import dev.kelpfs.repair.cluster.ShardRatios;
 import dev.kelpfs.repair.ec.ReportedRatios;
 import dev.kelpfs.repair.ec.ReportedUsage;
 import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.serving.MetricFactory;
 import dev.kelpfs.wire.master.SeaweedGrpc;
 import dev.kelpfs.wire.master.TopologyInfo;
 import dev.kelpfs.wire.master.VolumeListRequest;
 import io.grpc.StatusRuntimeException;
-import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.util.HashMap;
@@ -82,13 +82,13 @@ public final class BucketSizes {
     }
 
     private void register(PrometheusRegistry registry, String name, String help, ToLongFunction<Size> value) {
-        GaugeWithCallback.builder()
-                .name(PREFIX + name)
-                .help(help)
-                .labelNames("bucket")
-                .callback(gauge ->
-                        current().forEach((bucket, size) -> gauge.call((double) value.applyAsLong(size), bucket)))
-                .register(registry);
+        new MetricFactory(registry, PREFIX)
+                .gauge(
+                        name,
+                        help,
+                        gauge -> current()
+                                .forEach((bucket, size) -> gauge.call((double) value.applyAsLong(size), bucket)),
+                        "bucket");
     }
 
     private static TopologyInfo fetchTopology(RpcChannels channels, List<ServerAddress> masters) {

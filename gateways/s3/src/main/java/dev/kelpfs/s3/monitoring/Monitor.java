@@ -7,6 +7,7 @@ import dev.kelpfs.filesystem.MemoryReads.WouldBlockException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.operation.S3Operation;
+import dev.kelpfs.serving.MetricFactory;
 import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
@@ -47,19 +48,18 @@ public final class Monitor {
         this.ticker = ticker;
         this.log = log;
         this.listeners = List.copyOf(listeners);
-        requests = counter(registry, "request_total", "number of requests handled", "type", "code", "bucket");
-        received =
-                counter(registry, "bucket_traffic_received_bytes_total", "bytes received in request bodies", "bucket");
-        uploaded = counter(registry, "uploaded_objects", "number of objects uploaded", "bucket");
-        deleted = counter(registry, "deleted_objects", "number of objects deleted", "bucket");
-        seconds = Histogram.builder()
-                .name(PREFIX + "request_seconds")
-                .help("time from receiving the request headers to sending the response headers")
-                .classicOnly()
-                .classicExponentialUpperBounds(FIRST_BUCKET_SECONDS, 2, BUCKETS)
-                .withoutExemplars()
-                .labelNames("type", "bucket")
-                .register(registry);
+        MetricFactory metrics = new MetricFactory(registry, PREFIX);
+        requests = metrics.counter("request_total", "number of requests handled", "type", "code", "bucket");
+        received = metrics.counter("bucket_traffic_received_bytes_total", "bytes received in request bodies", "bucket");
+        uploaded = metrics.counter("uploaded_objects", "number of objects uploaded", "bucket");
+        deleted = metrics.counter("deleted_objects", "number of objects deleted", "bucket");
+        seconds = metrics.histogram(
+                "request_seconds",
+                "time from receiving the request headers to sending the response headers",
+                FIRST_BUCKET_SECONDS,
+                BUCKETS,
+                "type",
+                "bucket");
         Gauge all = Gauge.builder()
                 .name(PREFIX + "in_flight_requests")
                 .help("number of requests in flight")
@@ -68,15 +68,6 @@ public final class Monitor {
                 .register(registry);
         inFlightGauges = Stream.concat(METHODS.stream(), Stream.of(OTHER))
                 .collect(Collectors.toUnmodifiableMap(name -> name, all::labelValues));
-    }
-
-    private static Counter counter(PrometheusRegistry registry, String name, String help, String... labels) {
-        return Counter.builder()
-                .name(PREFIX + name)
-                .help(help)
-                .withoutExemplars()
-                .labelNames(labels)
-                .register(registry);
     }
 
     /** Handles a request. */

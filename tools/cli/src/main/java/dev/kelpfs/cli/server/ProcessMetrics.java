@@ -1,6 +1,7 @@
 package dev.kelpfs.cli.server;
 
 import dev.kelpfs.http.HttpRuntime;
+import dev.kelpfs.serving.MetricFactory;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -9,7 +10,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,8 +27,8 @@ final class ProcessMetrics {
     private ProcessMetrics() {}
 
     static void register(PrometheusRegistry registry, HttpRuntime http) {
-        gauge(
-                registry,
+        MetricFactory metrics = new MetricFactory(registry, "");
+        metrics.gauge(
                 "process_start_time_seconds",
                 "process start time in seconds since the epoch",
                 out -> ProcessHandle.current()
@@ -44,14 +44,9 @@ final class ProcessMetrics {
                         .map(Duration::toMillis)
                         .ifPresent(millis -> out.call(millis / MILLIS_PER_SECOND)))
                 .register(registry);
-        gauge(
-                registry,
-                "process_resident_memory_bytes",
-                "resident memory size in bytes",
-                ProcessMetrics::residentMemory);
-        gauge(registry, "process_open_fds", "number of open file descriptors", ProcessMetrics::openFiles);
-        gauge(
-                registry,
+        metrics.gauge("process_resident_memory_bytes", "resident memory size in bytes", ProcessMetrics::residentMemory);
+        metrics.gauge("process_open_fds", "number of open file descriptors", ProcessMetrics::openFiles);
+        metrics.gauge(
                 "jvm_memory_used_bytes",
                 "JVM memory in use",
                 out -> {
@@ -67,25 +62,10 @@ final class ProcessMetrics {
                             "nonheap");
                 },
                 "area");
-        gauge(
-                registry,
+        metrics.gauge(
                 "kelp_http_buffer_bytes",
                 "direct memory used for request and response buffers",
                 out -> out.call((double) http.bufferBytes()));
-    }
-
-    private static void gauge(
-            PrometheusRegistry registry,
-            String name,
-            String help,
-            Consumer<GaugeWithCallback.Callback> values,
-            String... labels) {
-        GaugeWithCallback.builder()
-                .name(name)
-                .help(help)
-                .labelNames(labels)
-                .callback(values)
-                .register(registry);
     }
 
     private static void residentMemory(GaugeWithCallback.Callback out) {

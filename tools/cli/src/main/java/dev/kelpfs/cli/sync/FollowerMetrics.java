@@ -1,8 +1,8 @@
 package dev.kelpfs.cli.sync;
 
+import dev.kelpfs.serving.MetricFactory;
 import dev.kelpfs.sync.follow.FollowerStatus;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
-import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
 import java.util.function.Supplier;
@@ -15,11 +15,11 @@ import java.util.function.ToDoubleFunction;
 public final class FollowerMetrics {
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final PrometheusRegistry registry;
+    private final MetricFactory factory;
     private final Supplier<List<FollowerStatus>> followers;
 
     private FollowerMetrics(PrometheusRegistry registry, Supplier<List<FollowerStatus>> followers) {
-        this.registry = registry;
+        this.factory = new MetricFactory(registry, "");
         this.followers = followers;
     }
 
@@ -47,30 +47,32 @@ public final class FollowerMetrics {
                 "kelp_sync_waits",
                 "1 while the source or target is unavailable",
                 status -> status.problem().isEmpty() ? 0 : 1);
-        GaugeWithCallback.builder()
-                .name("SeaweedFS_filerSync_sync_offset")
-                .help("timestamp up to which changes have been applied, in nanoseconds")
-                .labelNames("sourceFiler", "targetFiler", "clientName", "path")
-                .callback(out -> followers
+        metrics.factory.gauge(
+                "SeaweedFS_filerSync_sync_offset",
+                "timestamp up to which changes have been applied, in nanoseconds",
+                out -> followers
                         .get()
                         .forEach(follower -> out.call(
                                 (double) follower.offsetNanos(),
                                 follower.source(),
                                 follower.target(),
                                 follower.clientName(),
-                                follower.directory())))
-                .register(registry);
+                                follower.directory())),
+                "sourceFiler",
+                "targetFiler",
+                "clientName",
+                "path");
     }
 
     private void gauge(String name, String help, ToDoubleFunction<FollowerStatus> value) {
-        GaugeWithCallback.builder()
-                .name(name)
-                .help(help)
-                .labelNames("source", "target")
-                .callback(out -> followers
+        factory.gauge(
+                name,
+                help,
+                out -> followers
                         .get()
                         .forEach(follower ->
-                                out.call(value.applyAsDouble(follower), follower.source(), follower.target())))
-                .register(registry);
+                                out.call(value.applyAsDouble(follower), follower.source(), follower.target())),
+                "source",
+                "target");
     }
 }
