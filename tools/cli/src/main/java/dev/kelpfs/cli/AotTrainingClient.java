@@ -1,6 +1,9 @@
 package dev.kelpfs.cli;
 
+import dev.kelpfs.core.Polling;
+import dev.kelpfs.core.Ticker;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,8 +18,7 @@ final class AotTrainingClient {
 
     private static final int ATTEMPTS = 3;
     private static final int PATHS = 10;
-    private static final int MAX_CONNECT_ATTEMPTS = 200;
-    private static final int RETRY_DELAY_MILLIS = 50;
+    private static final Polling STARTUP = new Polling(Ticker.system(), Duration.ofSeconds(10), Duration.ofMillis(50));
     private static final int FILE_BYTES = 1024;
     private static final Pattern FILE_ID = Pattern.compile("\"fid\":\"([^\"]+)\"");
     private static final Pattern LEADER = Pattern.compile("\"Leader\":\"[^\"]*?:([0-9]+)");
@@ -76,16 +78,7 @@ final class AotTrainingClient {
 
     /** Connects to a server that is starting on another thread, retrying until it is listening. */
     private static TrainingConnection connect(int port) throws IOException, InterruptedException {
-        IOException last = new IOException("nothing is listening on port " + port);
-        for (int i = 0; i < MAX_CONNECT_ATTEMPTS; i++) {
-            try {
-                return new TrainingConnection(port);
-            } catch (IOException e) {
-                last = e;
-            }
-            Thread.sleep(RETRY_DELAY_MILLIS);
-        }
-        throw last;
+        return STARTUP.retry(IOException.class::isInstance, () -> new TrainingConnection(port));
     }
 
     /** Assigns {@code count} file ids with consecutive keys, and returns the first. */
@@ -97,7 +90,11 @@ final class AotTrainingClient {
 
     /** Returns a volume server's HTTP port. */
     int volumePort() throws IOException, InterruptedException {
-        return Integer.parseInt(find(URL, firstAssign()));
+        return STARTUP.retry(IOException.class::isInstance, () -> {
+            try (TrainingConnection master = new TrainingConnection(masterPort)) {
+                return Integer.parseInt(find(URL, master.call("GET", "/dir/assign", "", "")));
+            }
+        });
     }
 
     /** Returns the leader's HTTP port. */
@@ -113,12 +110,7 @@ final class AotTrainingClient {
      */
     private static String requestUntilMatch(TrainingConnection master, String path, Pattern expected)
             throws IOException, InterruptedException {
-        String response = master.call("GET", path, "", "");
-        for (int i = 0; i < MAX_CONNECT_ATTEMPTS && !expected.matcher(response).find(); i++) {
-            Thread.sleep(RETRY_DELAY_MILLIS);
-            response = master.call("GET", path, "", "");
-        }
-        return find(expected, response);
+        return STARTUP.retry(IOException.class::isInstance, () -> find(expected, master.call("GET", path, "", "")));
     }
 
     private static void round(TrainingConnection master, TrainingConnection volume, int number)
@@ -141,21 +133,6 @@ final class AotTrainingClient {
         volume.call("GET", "/" + id, "", "");
         if (number % 4 == 0) volume.call("GET", "/" + id, "Range: bytes=1-9\r\n", "");
         if (number % 8 == 0) volume.call("DELETE", "/" + id, "", "");
-    }
-
-    /** Sends assign requests until one succeeds, because the server is still starting on another thread. */
-    private String firstAssign() throws IOException, InterruptedException {
-        IOException last = new IOException("the master did not assign a file id");
-        for (int i = 0; i < MAX_CONNECT_ATTEMPTS; i++) {
-            try (TrainingConnection master = new TrainingConnection(masterPort)) {
-                String response = master.call("GET", "/dir/assign", "", "");
-                if (FILE_ID.matcher(response).find()) return response;
-            } catch (IOException e) {
-                last = e;
-            }
-            Thread.sleep(RETRY_DELAY_MILLIS);
-        }
-        throw last;
     }
 
     private static String find(Pattern pattern, String text) throws IOException {

@@ -1,12 +1,14 @@
 package dev.kelpfs.consensus.bootstrap;
 
 import dev.kelpfs.core.Interrupts;
+import dev.kelpfs.core.Polling;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.master.RaftListClusterServersRequest;
 import dev.kelpfs.wire.master.RaftRemoveServerRequest;
+import dev.kelpfs.wire.master.RaftRemoveServerResponse;
 import dev.kelpfs.wire.master.SeaweedGrpc;
 import dev.kelpfs.wire.master.SeaweedGrpc.SeaweedBlockingStub;
 import io.grpc.StatusRuntimeException;
@@ -21,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class LeaderRemoval {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final long RETRY_DELAY_MILLIS = 50;
+    private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
     private final RpcChannels channels;
     private final Ticker ticker;
@@ -38,29 +40,26 @@ final class LeaderRemoval {
      * @throws IOException on timeout
      */
     void request(ServerAddress leader, ServerAddress removed) throws IOException {
-        long start = ticker.nanos();
+
         RaftRemoveServerRequest request =
                 RaftRemoveServerRequest.newBuilder().setId(removed.http()).build();
-        while (true) {
-            try {
-                stub(leader).raftRemoveServer(request);
-                return;
-            } catch (StatusRuntimeException e) {
-                // An earlier attempt may have succeeded even though its response was lost.
-                if (isRemoved(leader, removed)) return;
-                if (ticker.since(start).compareTo(TIMEOUT) > 0) {
-                    throw new IOException(
-                            leader.http() + " is now the leader, but failed to remove " + removed.http() + ": "
-                                    + GrpcStatusText.of(e.getStatus()) + "; run the command again",
-                            e);
+        try {
+            new Polling(ticker, TIMEOUT, RETRY_DELAY).retry(StatusRuntimeException.class::isInstance, () -> {
+                try {
+                    return stub(leader).raftRemoveServer(request);
+                } catch (StatusRuntimeException e) {
+                    // An earlier attempt may have succeeded even though its response was lost.
+                    if (isRemoved(leader, removed)) return RaftRemoveServerResponse.getDefaultInstance();
+                    throw e;
                 }
-            }
-            try {
-                TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
-            } catch (InterruptedException e) {
-                throw Interrupts.asIoException(
-                        "interrupted while " + leader.http() + " was removing " + removed.http());
-            }
+            });
+        } catch (StatusRuntimeException e) {
+            throw new IOException(
+                    leader.http() + " is now the leader, but failed to remove " + removed.http() + ": "
+                            + GrpcStatusText.of(e.getStatus()) + "; run the command again",
+                    e);
+        } catch (InterruptedException e) {
+            throw Interrupts.asIoException("interrupted while " + leader.http() + " was removing " + removed.http());
         }
     }
 

@@ -4,6 +4,7 @@ import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.consensus.raft.RaftLog;
 import dev.kelpfs.consensus.state.CommitWaiter;
 import dev.kelpfs.consensus.state.StateCommands;
+import dev.kelpfs.core.Polling;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.rpc.RpcChannels;
@@ -11,14 +12,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Changes the membership and leader of a Raft cluster. */
 public final class RaftMemberChanges implements MemberChanges {
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
-    private static final long POLL_INTERVAL_MILLIS = 50;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final Supplier<RaftLog> log;
     private final AutomaticAdmission admission;
@@ -47,16 +47,14 @@ public final class RaftMemberChanges implements MemberChanges {
     @Override
     public void add(ServerAddress address) throws IOException, InterruptedException {
         CommitWaiter.commit(log.get(), StateCommands.masterAdded(address), "failed to add " + address.http());
-        long start = ticker.nanos();
         admission.allow(address);
         try {
-            while (find(address).isEmpty()) {
-                if (ticker.since(start).compareTo(JOIN_TIMEOUT) > 0) {
-                    throw new IOException(address.http() + " did not join within " + JOIN_TIMEOUT.toSeconds()
-                            + " s; start it with -peers=" + self.http() + " and an empty directory, then add it again");
-                }
-                TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
+            if (!new Polling(ticker, JOIN_TIMEOUT, POLL_INTERVAL)
+                    .until(() -> !find(address).isEmpty())) {
+                throw new IOException(address.http() + " did not join within " + JOIN_TIMEOUT.toSeconds()
+                        + " s; start it with -peers=" + self.http() + " and an empty directory, then add it again");
             }
+
         } finally {
             admission.disallow(address);
         }

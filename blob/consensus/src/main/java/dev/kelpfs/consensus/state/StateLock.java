@@ -1,6 +1,7 @@
 package dev.kelpfs.consensus.state;
 
 import dev.kelpfs.core.Interrupts;
+import dev.kelpfs.core.Polling;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.DiskLock;
@@ -14,7 +15,7 @@ public final class StateLock {
     /** How long to wait for the lock, which a master that is shutting down may still hold briefly. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    private static final long RETRY_DELAY_MILLIS = 50;
+    private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
     private StateLock() {}
 
@@ -26,20 +27,9 @@ public final class StateLock {
      */
     public static DiskLock acquire(Disk disk, Path directory, Ticker ticker, String owner) throws IOException {
         Path path = directory.resolve(".lock");
-        long start = ticker.nanos();
-        while (true) {
-            try {
-                return disk.lock(path, owner);
-            } catch (LockHeldException e) {
-                if (ticker.since(start).compareTo(TIMEOUT) >= 0) throw e;
-                pause(path);
-            }
-        }
-    }
-
-    private static void pause(Path path) throws IOException {
         try {
-            Thread.sleep(RETRY_DELAY_MILLIS);
+            return new Polling(ticker, TIMEOUT, RETRY_DELAY)
+                    .retry(LockHeldException.class::isInstance, () -> disk.lock(path, owner));
         } catch (InterruptedException e) {
             throw Interrupts.asIoException("interrupted while waiting for " + path);
         }

@@ -3,6 +3,7 @@ package dev.kelpfs.master.repair;
 import dev.kelpfs.consensus.state.CommitWaiter;
 import dev.kelpfs.consensus.state.StateCommands;
 import dev.kelpfs.consensus.state.StateLog;
+import dev.kelpfs.core.Polling;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.wire.kelp.AutoEncoding;
@@ -191,14 +192,11 @@ public final class RepairControl {
                 + " unless you run cluster.repairs -first=" + volume;
         if (!list.isRunning(volume)) return "repair of volume " + volume + " postponed; " + until;
         list.cancellation(volume).ifPresent(cancellation -> cancellation.cancel());
-        long startNanos = ticker.nanos();
-        while (list.isRunning(volume)) {
-            if (ticker.since(startNanos).compareTo(CANCEL_TIMEOUT) > 0) {
-                throw new IOException("repair of volume " + volume + " is still running " + CANCEL_TIMEOUT.toSeconds()
-                        + " s after cancellation; see cluster.repairs. Once it has stopped, " + until);
-            }
-            ticker.sleep(POLL_INTERVAL);
+        if (!new Polling(ticker, CANCEL_TIMEOUT, POLL_INTERVAL).until(() -> !list.isRunning(volume))) {
+            throw new IOException("repair of volume " + volume + " is still running " + CANCEL_TIMEOUT.toSeconds()
+                    + " s after cancellation; see cluster.repairs. Once it has stopped, " + until);
         }
+
         boolean isDone = list.lastFinished(volume)
                 .filter(repair -> repair.getState() == RepairState.REPAIR_DONE)
                 .isPresent();

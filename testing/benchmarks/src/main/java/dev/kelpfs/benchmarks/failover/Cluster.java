@@ -7,6 +7,7 @@ import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.NewFile;
 import dev.kelpfs.client.Placement;
+import dev.kelpfs.core.Polling;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.testkit.Await;
@@ -160,13 +161,12 @@ final class Cluster {
      * @throws AssertionError on timeout, or if a server exits unexpectedly
      */
     void await(String what, Condition condition) throws InterruptedException {
-        long startNanos = Ticker.system().nanos();
-        while (!holds(condition)) {
-            if (Ticker.system().since(startNanos).compareTo(TIMEOUT) > 0)
-                throw new AssertionError("timed out after " + TIMEOUT + " waiting until: " + what);
+        boolean isMet = new Polling(Ticker.system(), TIMEOUT, POLL_INTERVAL).until(() -> {
+            if (holds(condition)) return true;
             requireNoneFailed(what);
-            Thread.sleep(POLL_INTERVAL);
-        }
+            return false;
+        });
+        if (!isMet) throw new AssertionError("timed out after " + TIMEOUT + " waiting until: " + what);
     }
 
     static boolean holds(Condition condition) throws InterruptedException {

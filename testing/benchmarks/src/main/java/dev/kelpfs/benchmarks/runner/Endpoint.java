@@ -1,5 +1,6 @@
 package dev.kelpfs.benchmarks.runner;
 
+import dev.kelpfs.core.Polling;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.testkit.process.ManagedProcess;
 import java.io.IOException;
@@ -23,17 +24,11 @@ public record Endpoint(ManagedProcess process, InetSocketAddress address) {
 
     /** Repeats a request until it succeeds. It does not back off, because the time of the success is measured. */
     public void poll(Duration timeout, Run.Step request) throws Exception {
-        long start = Ticker.system().nanos();
-        while (true) {
-            try {
-                request.run();
-                return;
-            } catch (IOException e) {
-                if (!process.isAlive() || Ticker.system().since(start).compareTo(timeout) > 0)
-                    throw new IOException(
-                            "the server did not start:\n" + process.log().tail(), e);
-            }
-            Thread.sleep(POLL_INTERVAL);
+        try {
+            new Polling(Ticker.system(), timeout, POLL_INTERVAL)
+                    .retry(failure -> failure instanceof IOException && process.isAlive(), () -> Run.seconds(request));
+        } catch (IOException e) {
+            throw new IOException("the server did not start:\n" + process.log().tail(), e);
         }
     }
 

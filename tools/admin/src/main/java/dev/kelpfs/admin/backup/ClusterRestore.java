@@ -8,6 +8,7 @@ import dev.kelpfs.admin.backup.VolumeUpload.TargetDisk;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.chunks.ChunkManifests;
 import dev.kelpfs.core.Interrupts;
+import dev.kelpfs.core.Polling;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
@@ -233,14 +234,14 @@ public final class ClusterRestore {
     private void awaitVolumes(List<VolumeFiles> volumes) throws IOException {
         List<VolumeId> expected =
                 volumes.stream().map(files -> files.name().id()).toList();
-        long start = ticker.nanos();
-        while (!masters.cluster().plain().keySet().containsAll(expected)) {
-            if (ticker.since(start).compareTo(REGISTRATION_TIMEOUT) > 0) {
-                throw new IOException("timed out after " + REGISTRATION_TIMEOUT.toMinutes()
-                        + " minutes waiting for the restored volumes to register with the master");
-            }
-            Interrupts.sleep(ticker, POLL_INTERVAL, "interrupted before the metadata was restored");
+        try {
+            if (new Polling(ticker, REGISTRATION_TIMEOUT, POLL_INTERVAL)
+                    .until(() -> masters.cluster().plain().keySet().containsAll(expected))) return;
+        } catch (InterruptedException e) {
+            throw Interrupts.asIoException("interrupted before the metadata was restored");
         }
+        throw new IOException("timed out after " + REGISTRATION_TIMEOUT.toMinutes()
+                + " minutes waiting for the restored volumes to register with the master");
     }
 
     private void create(FullEntry record, boolean isResumed) throws IOException {
