@@ -76,7 +76,7 @@ public final class DownloadCommand {
             long total = content.bytes().orElse(0);
             try (Progress progress =
                     invocation.progress("downloading " + id, "").withTotal(0, total)) {
-                DownloadedFile.write(content, target, progress::setBytesDone);
+                DownloadedFile.write(content, target, progress);
             }
         }
     }

@@ -3,21 +3,17 @@ package dev.kelpfs.cli.client;
 import static java.util.Objects.requireNonNull;
 
 import dev.kelpfs.client.FileContent;
+import dev.kelpfs.shell.command.Progress;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.LongConsumer;
 
 /** Writes a download to a temporary file and renames it into place once it is complete. */
 final class DownloadedFile {
-    private static final int BUFFER_BYTES = 1 << 16;
     private static final int MAX_NAME_CHARS = 200;
 
     private DownloadedFile() {}
@@ -40,12 +36,12 @@ final class DownloadedFile {
      *
      * @param progress called with the number of bytes received so far
      */
-    static void write(FileContent content, Path target, LongConsumer progress) throws IOException {
+    static void write(FileContent content, Path target, Progress progress) throws IOException {
         Path directory = requireNonNull(target.toAbsolutePath().getParent());
         // The file's permissions follow the user's umask, as for any other new file.
         Path partial = directory.resolve(".kelp-" + UUID.randomUUID() + ".part");
         try {
-            long bytes = copy(content.body(), partial, progress);
+            long bytes = Files.copy(progress.reading(content.body()), partial);
             if (content.bytes().isPresent() && content.bytes().getAsLong() != bytes) {
                 throw new IOException("expected " + content.bytes().getAsLong() + " bytes, got " + bytes);
             }
@@ -57,18 +53,5 @@ final class DownloadedFile {
         } finally {
             Files.deleteIfExists(partial);
         }
-    }
-
-    private static long copy(InputStream in, Path to, LongConsumer progress) throws IOException {
-        long bytes = 0;
-        byte[] buffer = new byte[BUFFER_BYTES];
-        try (OutputStream out = Files.newOutputStream(to, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                out.write(buffer, 0, count);
-                bytes += count;
-                progress.accept(bytes);
-            }
-        }
-        return bytes;
     }
 }

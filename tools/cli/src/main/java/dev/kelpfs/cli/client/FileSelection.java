@@ -1,14 +1,13 @@
 package dev.kelpfs.cli.client;
 
+import dev.kelpfs.cli.command.GlobFlag;
 import dev.kelpfs.cli.command.InvalidArgumentsException;
 import java.io.IOException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.List;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 /** Selects files under a directory. */
@@ -23,12 +22,7 @@ final class FileSelection {
      */
     static List<Path> below(Path directory, String include) throws IOException, InvalidArgumentsException {
         if (!Files.isDirectory(directory)) throw new IOException("-dir=" + directory + " is not a directory");
-        PathMatcher namePattern;
-        try {
-            namePattern = FileSystems.getDefault().getPathMatcher("glob:" + (include.isEmpty() ? "*" : include));
-        } catch (PatternSyntaxException e) {
-            throw new InvalidArgumentsException("-include is not a valid glob such as *.jpg: " + e.getMessage());
-        }
+        PathMatcher namePattern = GlobFlag.of("include", include);
         try (Stream<Path> paths = Files.walk(directory)) {
             return paths.filter(file -> !Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS))
                     .filter(file -> namePattern.matches(file.getFileName()))

@@ -30,7 +30,7 @@ public final class FilerCatCommand {
     private static boolean print(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         if (invocation.arguments().size() != 1) throw new InvalidArgumentsException("expected exactly one file URL");
         FilerUrl url = FilerUrl.parse(invocation.arguments().getFirst());
-        try (FilerClient filer = url.connect(invocation, tool, UnaryOperator.identity())) {
+        try (FilerClient filer = url.connect(tool, UnaryOperator.identity())) {
             Entry entry = filer.find(url.path()).orElseThrow(() -> new IOException(url.path() + " does not exist"));
             if (entry.getIsDirectory()) throw new IOException(url.path() + " is a directory");
             try (InputStream in = filer.data().open(filer.withContent(url.path(), entry))) {

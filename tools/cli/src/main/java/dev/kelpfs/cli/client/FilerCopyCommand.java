@@ -79,8 +79,8 @@ public final class FilerCopyCommand {
         List<Path> sources = arguments.subList(0, arguments.size() - 1).stream()
                 .map(Path::of)
                 .toList();
-        try (FilerClient filer = target.connect(
-                invocation, tool, options -> options.withAccess(access).withChunksOf((int) chunkMegabytes << 20))) {
+        try (FilerClient filer =
+                target.connect(tool, options -> options.withAccess(access).withChunksOf((int) chunkMegabytes << 20))) {
             return new TreeCopy(invocation, tool, filer, placement, (int) concurrency).run(sources, target.path());
         }
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.FilerAccess;
+import dev.kelpfs.cli.command.GlobFlag;
 import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ToolRun;
@@ -17,14 +18,12 @@ import dev.kelpfs.wire.filer.SubscribeMetadataRequest;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.PatternSyntaxException;
 
 /** The {@code weed filer.meta.tail} command. Source: docs/protocol/command-line.md, Commands. */
 public final class FilerMetaTailCommand {
@@ -55,7 +54,8 @@ public final class FilerMetaTailCommand {
 
     private FilerMetaTailCommand() {}
 
-    private static boolean print(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+    private static boolean print(Invocation invocation, ToolRun tool)
+            throws IOException, InvalidArgumentsException, InterruptedException {
         FlagValues flags = invocation.flags();
         Predicate<SubscribeMetadataResponse> filter = filter(flags.text("pattern"));
         Instant now = invocation.context().clock().instant();
@@ -79,9 +79,6 @@ public final class FilerMetaTailCommand {
                 if (invocation.context().out().checkError()) return false;
                 invocation.context().ticker().sleep(RECONNECT_BACKOFF);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
         }
     }
 
@@ -107,20 +104,17 @@ public final class FilerMetaTailCommand {
 
     /** Returns a filter that accepts a change if the entry's old or new name matches the pattern. */
     private static Predicate<SubscribeMetadataResponse> filter(String pattern) throws InvalidArgumentsException {
+
         if (pattern.isEmpty()) return change -> true;
-        try {
-            PathMatcher matcher = FileSystems.getDefault().getPathMatcher("glob:" + pattern);
-            boolean isPath = pattern.contains("/");
-            return change -> {
-                String from = change.getEventNotification().getOldEntry().getName();
-                String to = change.getEventNotification().getNewEntry().getName();
-                String parent = change.getEventNotification().getNewParentPath();
-                return matches(matcher, isPath, change.getDirectory(), from)
-                        || matches(matcher, isPath, parent.isEmpty() ? change.getDirectory() : parent, to);
-            };
-        } catch (PatternSyntaxException e) {
-            throw new InvalidArgumentsException("-pattern is not a valid glob such as *.jpg: " + e.getMessage());
-        }
+        PathMatcher matcher = GlobFlag.of("pattern", pattern);
+        boolean isPath = pattern.contains("/");
+        return change -> {
+            String from = change.getEventNotification().getOldEntry().getName();
+            String to = change.getEventNotification().getNewEntry().getName();
+            String parent = change.getEventNotification().getNewParentPath();
+            return matches(matcher, isPath, change.getDirectory(), from)
+                    || matches(matcher, isPath, parent.isEmpty() ? change.getDirectory() : parent, to);
+        };
     }
 
     private static boolean matches(PathMatcher matcher, boolean isPath, String directory, String name) {

@@ -2,7 +2,6 @@ package dev.kelpfs.cli.client;
 
 import dev.kelpfs.cli.command.FilerAccess;
 import dev.kelpfs.cli.command.InvalidArgumentsException;
-import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.filerclient.FilerClient;
@@ -50,8 +49,7 @@ record FilerUrl(ServerAddress filer, String path) {
      *
      * @param options customizes the client options
      */
-    FilerClient connect(Invocation invocation, ToolRun tool, UnaryOperator<FilerClientOptions> options)
-            throws IOException {
+    FilerClient connect(ToolRun tool, UnaryOperator<FilerClientOptions> options) throws IOException {
         return FilerAccess.connect(tool, options.apply(FilerClientOptions.of(filer)));
     }
 }

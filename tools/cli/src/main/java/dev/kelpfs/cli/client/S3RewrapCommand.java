@@ -1,6 +1,5 @@
 package dev.kelpfs.cli.client;
 
-import dev.kelpfs.cli.command.ClusterAccess;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ConfigurationFiles;
 import dev.kelpfs.cli.command.FilerAccess;
@@ -46,22 +45,18 @@ public final class S3RewrapCommand {
 
     private S3RewrapCommand() {}
 
-    private static boolean rewrap(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+    private static boolean rewrap(Invocation invocation, ToolRun tool)
+            throws IOException, InvalidArgumentsException, ConfigurationException {
         // Fail fast if no filer responds; RemoteFileTree, used below, would take longer to time out.
         FilerAccess.connect(invocation, tool, "filer").close();
         List<ServerAddress> filers = ServerAddress.parseList(invocation.flags().text("filer"));
-        KmsSettings settings;
-        ClientTls tls;
-        try {
-            tls = ClusterAccess.tls(invocation, tool::printMessage);
-            settings = KmsSettings.of(
-                            ConfigurationFiles.of(invocation).load(List.of("security")),
-                            invocation.context().files())
-                    .orElseThrow(() -> new InvalidArgumentsException(
-                            "no KMS is configured under [kms.providers] in security.toml"));
-        } catch (ConfigurationException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+        ClientTls tls = tool.tls();
+        KmsSettings settings = KmsSettings.of(
+                        ConfigurationFiles.of(invocation).load(List.of("security")),
+                        invocation.context().files())
+                .orElseThrow(() ->
+                        new InvalidArgumentsException("no KMS is configured under [kms.providers] in security.toml"));
+
         try (RemoteFileTree files = RemoteFileTree.connectStored(
                         FilerClientOptions.of(filers).withTls(tls), id -> "");
                 KeyManagement service =

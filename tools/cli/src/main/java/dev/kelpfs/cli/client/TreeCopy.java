@@ -2,6 +2,7 @@ package dev.kelpfs.cli.client;
 
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.cli.command.EscapingSymlinks;
+import dev.kelpfs.cli.command.GlobFlag;
 import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ToolRun;
@@ -17,7 +18,6 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLConnection;
-import java.nio.file.FileSystems;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -35,7 +35,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.PatternSyntaxException;
 
 /** Copies file trees to a filer, several files at a time. Single-use. */
 final class TreeCopy {
@@ -64,12 +63,7 @@ final class TreeCopy {
         this.placement = placement;
         this.concurrency = concurrency;
         this.permits = new Semaphore(concurrency);
-        String pattern = invocation.flags().text("include");
-        try {
-            this.included = FileSystems.getDefault().getPathMatcher("glob:" + (pattern.isEmpty() ? "*" : pattern));
-        } catch (PatternSyntaxException e) {
-            throw new InvalidArgumentsException("-include is not a valid glob such as *.jpg: " + e.getMessage());
-        }
+        this.included = GlobFlag.of("include", invocation.flags().text("include"));
     }
 
     /**

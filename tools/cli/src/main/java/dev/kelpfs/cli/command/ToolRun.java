@@ -18,13 +18,14 @@ public final class ToolRun {
     /** The body of a tool. Returns false if the tool failed and has already printed the error. */
     @FunctionalInterface
     public interface Work {
-        boolean run() throws IOException, InvalidArgumentsException;
+        boolean run() throws IOException, InvalidArgumentsException, ConfigurationException, InterruptedException;
     }
 
     /** Like {@link Work}, for a tool that needs no preparation. */
     @FunctionalInterface
     public interface Body {
-        boolean run(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException;
+        boolean run(Invocation invocation, ToolRun tool)
+                throws IOException, InvalidArgumentsException, ConfigurationException, InterruptedException;
     }
 
     /** Returns the action of a command that is a tool. */
@@ -36,17 +37,32 @@ public final class ToolRun {
     }
 
     public ExitCode run(Work work) throws StartException {
+        return run(work, ExitCode.FAILED);
+    }
+
+    private ExitCode run(Work work, ExitCode ifFalse) throws StartException {
         for (String notice : FlagWarnings.of(invocation.flags())) printMessage(notice);
         try {
-            return work.run() ? ExitCode.OK : ExitCode.FAILED;
+            return work.run() ? ExitCode.OK : ifFalse;
         } catch (InvalidArgumentsException e) {
             printMessage(String.valueOf(e.getMessage()));
             return ExitCode.USAGE;
+        } catch (ConfigurationException e) {
+            printMessage(String.valueOf(e.getMessage()));
+            return ExitCode.FAILED;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return ExitCode.FAILED;
         } catch (IOException | UncheckedIOException e) {
             printMessage(IoErrorText.of(e));
             if (invocation.global().integer("v") > 0) e.printStackTrace(err());
             return ExitCode.FAILED;
         }
+    }
+
+    /** Like {@link #run}, for a comparison: a result of false means that the two sides differ. */
+    public ExitCode compare(Work work) throws StartException {
+        return run(work, ExitCode.DIFFERENT);
     }
 
     /** Prints a diagnostic message to stderr. */

@@ -58,7 +58,8 @@ public final class FuseCommand {
 
     private FuseCommand() {}
 
-    private static boolean mount(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+    private static boolean mount(Invocation invocation, ToolRun tool)
+            throws IOException, InvalidArgumentsException, InterruptedException {
         List<String> arguments = new ArrayList<>(invocation.arguments());
         String options = invocation.flags().text("o");
         // mount(8) passes the options after the directory.
@@ -87,20 +88,15 @@ public final class FuseCommand {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        try {
-            while (!Files.readString(log).contains(MOUNTED)) {
-                if (mount.isAlive()) {
-                    invocation.context().ticker().sleep(POLL_INTERVAL);
-                    continue;
-                }
-                tool.printMessage(Files.readString(log).strip());
-                return false;
+        while (!Files.readString(log).contains(MOUNTED)) {
+            if (mount.isAlive()) {
+                invocation.context().ticker().sleep(POLL_INTERVAL);
+                continue;
             }
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            tool.printMessage(Files.readString(log).strip());
             return false;
         }
+        return true;
     }
 
     /** Returns the command that launched this process. */

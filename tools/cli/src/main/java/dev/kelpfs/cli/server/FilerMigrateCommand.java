@@ -5,9 +5,9 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.FilerAccess;
 import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.command.ToolRun;
+import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filer.StoreMigration;
 import dev.kelpfs.filer.copy.MetadataCopy;
@@ -60,12 +60,7 @@ public final class FilerMigrateCommand {
     private static ExitCode run(Invocation invocation) throws StartException {
         ToolRun tool = new ToolRun(invocation);
         StoreMigration.Target target = target(invocation);
-        boolean[] isEqual = new boolean[1];
-        ExitCode code = tool.run(() -> {
-            isEqual[0] = migrate(invocation, tool, target);
-            return true;
-        });
-        return code == ExitCode.OK && !isEqual[0] ? ExitCode.DIFFERENT : code;
+        return tool.compare(() -> migrate(invocation, tool, target));
     }
 
     private static StoreMigration.Target target(Invocation invocation) throws StartException {
@@ -98,11 +93,14 @@ public final class FilerMigrateCommand {
 
     private static void catchUp(Invocation invocation, MetadataCopy copy) throws IOException {
         try (Progress progress = invocation.progress("copying", "entries")) {
-            Thread poller = Thread.ofVirtual().start(() -> count(invocation.context(), copy, progress));
-            try {
+            PeriodicTask counting = new PeriodicTask(
+                    "counting entries",
+                    Thread.ofVirtual().factory(),
+                    invocation.context().ticker(),
+                    POLL_INTERVAL,
+                    () -> progress.setItemsDone(copy.applied()));
+            try (PeriodicTask _ = counting.start()) {
                 copy.catchUp();
-            } finally {
-                poller.interrupt();
             }
         }
         invocation.context().out().println("copied " + copy.applied() + " entries");
@@ -128,16 +126,5 @@ public final class FilerMigrateCommand {
             }
         }
         return verdict instanceof Verdict.Equal;
-    }
-
-    private static void count(ProcessContext context, MetadataCopy copy, Progress progress) {
-        try {
-            while (true) {
-                context.ticker().sleep(POLL_INTERVAL);
-                progress.setItemsDone(copy.applied());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

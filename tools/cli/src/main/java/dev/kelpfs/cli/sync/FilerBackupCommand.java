@@ -73,7 +73,8 @@ public final class FilerBackupCommand {
 
     private FilerBackupCommand() {}
 
-    private static boolean backUp(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+    private static boolean backUp(Invocation invocation, ToolRun tool)
+            throws IOException, InvalidArgumentsException, ConfigurationException, InterruptedException {
         ProcessContext context = invocation.context();
         EnabledSink chosen = sink(invocation, tool);
         Backup.Options options = options(invocation, chosen);
@@ -90,17 +91,13 @@ public final class FilerBackupCommand {
         }
     }
 
-    private static EnabledSink sink(Invocation invocation, ToolRun tool) throws IOException {
+    private static EnabledSink sink(Invocation invocation, ToolRun tool) throws ConfigurationException {
         Configuration configuration = ConfigurationFiles.of(invocation).load(List.of("replication"));
         configuration.warnings().forEach(tool::printMessage);
-        try {
-            return SinkSettings.choose(
-                    configuration,
-                    invocation.context().disk().get(),
-                    invocation.context().files());
-        } catch (ConfigurationException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+        return SinkSettings.choose(
+                configuration,
+                invocation.context().disk().get(),
+                invocation.context().files());
     }
 
     private static Backup.Options options(Invocation invocation, EnabledSink chosen) throws InvalidArgumentsException {

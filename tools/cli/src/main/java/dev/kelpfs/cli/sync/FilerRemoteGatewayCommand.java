@@ -48,7 +48,8 @@ public final class FilerRemoteGatewayCommand {
 
     private FilerRemoteGatewayCommand() {}
 
-    private static boolean follow(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+    private static boolean follow(Invocation invocation, ToolRun tool)
+            throws IOException, InvalidArgumentsException, InterruptedException {
         ProcessContext context = invocation.context();
         FlagValues flags = invocation.flags();
         List<String> included = flags.list("include");

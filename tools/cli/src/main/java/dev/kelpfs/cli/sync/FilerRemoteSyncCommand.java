@@ -40,7 +40,7 @@ public final class FilerRemoteSyncCommand {
     private FilerRemoteSyncCommand() {}
 
     private static boolean writeBack(Invocation invocation, ToolRun tool)
-            throws IOException, InvalidArgumentsException {
+            throws IOException, InvalidArgumentsException, InterruptedException {
         ProcessContext context = invocation.context();
         String directory = FilerAccess.path(invocation.flags(), "dir");
         try (FilerClient filer = FilerAccess.await(invocation, tool, "filer");

@@ -38,37 +38,33 @@ public final class FilerReplicateCommand {
     private FilerReplicateCommand() {}
 
     private static boolean replicate(Invocation invocation, ToolRun tool)
-            throws IOException, InvalidArgumentsException {
+            throws IOException, InvalidArgumentsException, ConfigurationException, InterruptedException {
         Configuration configuration = ConfigurationFiles.of(invocation).load(List.of("replication", "notification"));
         configuration.warnings().forEach(tool::printMessage);
-        try {
-            ServerAddress source = source(configuration);
-            EnabledSink chosen = SinkSettings.choose(
-                    configuration,
-                    invocation.context().disk().get(),
-                    invocation.context().files());
-            String directory = configuration.text(SOURCE + ".directory", "/");
-            if (!directory.startsWith("/"))
-                throw new ConfigurationException(SOURCE + ".directory must start with /, got " + directory);
-            Backup.Options options = new Backup.Options(
-                    directory,
-                    configuration.stringList(SOURCE + ".excludeDirectories"),
-                    path -> false,
-                    true,
-                    chosen.isDated() ? Optional.of(ZoneId.systemDefault()) : Optional.empty(),
-                    FollowerRun.bytesPerSecond(invocation.flags()),
-                    Optional.empty(),
-                    false);
-            try (Sink sink = chosen.sink();
-                    ChangeQueue queue =
-                            NotificationSettings.openSource(configuration, "filer.replicate " + sink.address());
-                    FilerClient filer = FilerAccess.await(tool, List.of(source));
-                    Follower follower = Backup.startFromQueue(
-                            filer, queue, sink, options, invocation.context().ticker())) {
-                return FollowerRun.untilStopped(invocation, tool, List.of(follower));
-            }
-        } catch (ConfigurationException e) {
-            throw new IOException(e.getMessage(), e);
+        ServerAddress source = source(configuration);
+        EnabledSink chosen = SinkSettings.choose(
+                configuration,
+                invocation.context().disk().get(),
+                invocation.context().files());
+        String directory = configuration.text(SOURCE + ".directory", "/");
+        if (!directory.startsWith("/"))
+            throw new ConfigurationException(SOURCE + ".directory must start with /, got " + directory);
+        Backup.Options options = new Backup.Options(
+                directory,
+                configuration.stringList(SOURCE + ".excludeDirectories"),
+                path -> false,
+                true,
+                chosen.isDated() ? Optional.of(ZoneId.systemDefault()) : Optional.empty(),
+                FollowerRun.bytesPerSecond(invocation.flags()),
+                Optional.empty(),
+                false);
+        try (Sink sink = chosen.sink();
+                ChangeQueue queue =
+                        NotificationSettings.openSource(configuration, "filer.replicate " + sink.address());
+                FilerClient filer = FilerAccess.await(tool, List.of(source));
+                Follower follower = Backup.startFromQueue(
+                        filer, queue, sink, options, invocation.context().ticker())) {
+            return FollowerRun.untilStopped(invocation, tool, List.of(follower));
         }
     }
 

@@ -85,7 +85,8 @@ public final class FilerSyncCommand {
         return flags;
     }
 
-    private static boolean sync(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+    private static boolean sync(Invocation invocation, ToolRun tool)
+            throws IOException, InvalidArgumentsException, InterruptedException {
         ProcessContext context = invocation.context();
         FlagValues flags = invocation.flags();
         try (FilerClient a = FilerAccess.await(invocation, tool, "a");

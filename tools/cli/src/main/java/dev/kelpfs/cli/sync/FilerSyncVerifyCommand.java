@@ -56,12 +56,7 @@ public final class FilerSyncVerifyCommand {
 
     private static ExitCode run(Invocation invocation) throws StartException {
         ToolRun tool = new ToolRun(invocation);
-        boolean[] differs = new boolean[1];
-        ExitCode code = tool.run(() -> {
-            differs[0] = !compare(invocation, tool);
-            return true;
-        });
-        return code == ExitCode.OK && differs[0] ? ExitCode.DIFFERENT : code;
+        return tool.compare(() -> compare(invocation, tool));
     }
 
     private static boolean compare(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {

@@ -68,7 +68,7 @@ final class FollowerRun {
      * @throws IOException if the metrics port cannot be opened
      */
     static boolean untilStopped(Invocation invocation, ToolRun tool, List<? extends Follower> followers)
-            throws IOException, InvalidArgumentsException {
+            throws IOException, InvalidArgumentsException, InterruptedException {
         Supplier<List<FollowerStatus>> status =
                 () -> followers.stream().map(Follower::status).toList();
         ProcessContext context = invocation.context();
@@ -87,9 +87,6 @@ final class FollowerRun {
             printing.interrupt();
             reporting.interrupt();
             return isComplete(tool, status.get());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
         }
     }
 
