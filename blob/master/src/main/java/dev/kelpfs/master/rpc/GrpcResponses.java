@@ -1,7 +1,6 @@
 package dev.kelpfs.master.rpc;
 
 import dev.kelpfs.consensus.membership.LeadershipStatus;
-import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.token.TokenKey;
 import dev.kelpfs.master.assign.AssignOutcome;
 import dev.kelpfs.master.growth.Growth;
@@ -10,19 +9,12 @@ import dev.kelpfs.master.topology.VolumeLocator;
 import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.NotLeader;
 import dev.kelpfs.wire.master.AssignResponse;
-import dev.kelpfs.wire.master.Heartbeat;
-import dev.kelpfs.wire.master.HeartbeatResponse;
-import dev.kelpfs.wire.master.KeepConnectedRequest;
-import dev.kelpfs.wire.master.KeepConnectedResponse;
 import dev.kelpfs.wire.master.Location;
 import dev.kelpfs.wire.master.LookupVolumeRequest;
 import dev.kelpfs.wire.master.LookupVolumeResponse;
-import dev.kelpfs.wire.master.VolumeLocation;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
-import java.util.Optional;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -158,44 +150,5 @@ public final class GrpcResponses {
     static <A> void send(StreamObserver<A> observer, A message) {
         observer.onNext(message);
         observer.onCompleted();
-    }
-
-    /** Points a volume server to the leader, or fails its stream if there is none. */
-    static StreamObserver<Heartbeat> redirectHeartbeats(
-            StreamObserver<HeartbeatResponse> observer,
-            Optional<ServerAddress> leader,
-            Supplier<StatusRuntimeException> failure) {
-        respond(
-                observer,
-                () -> HeartbeatResponse.newBuilder()
-                        .setLeader(leader.orElseThrow(failure).withBothPorts())
-                        .build());
-        return new DiscardingObserver<>();
-    }
-
-    /** Points a client to the leader, or fails its stream if there is none. */
-    static StreamObserver<KeepConnectedRequest> redirectClient(
-            StreamObserver<KeepConnectedResponse> observer,
-            Optional<ServerAddress> leader,
-            Supplier<StatusRuntimeException> failure) {
-        respond(
-                observer,
-                () -> KeepConnectedResponse.newBuilder()
-                        .setVolumeLocation(VolumeLocation.newBuilder()
-                                .setLeader(leader.orElseThrow(failure).withBothPorts()))
-                        .build());
-        return new DiscardingObserver<>();
-    }
-
-    /** Discards any further incoming messages on a call that has already been completed. */
-    static final class DiscardingObserver<Q> implements StreamObserver<Q> {
-        @Override
-        public void onNext(Q message) {}
-
-        @Override
-        public void onError(Throwable error) {}
-
-        @Override
-        public void onCompleted() {}
     }
 }

@@ -1,30 +1,19 @@
 package dev.kelpfs.master.rpc;
 
-import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.core.token.TokenKey;
 import dev.kelpfs.master.follower.FollowerVolumeMap;
-import dev.kelpfs.master.rpc.GrpcResponses.DiscardingObserver;
 import dev.kelpfs.master.topology.VolumeLocator.Found;
 import dev.kelpfs.rpc.NotLeader;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.master.GetMasterConfigurationRequest;
 import dev.kelpfs.wire.master.GetMasterConfigurationResponse;
-import dev.kelpfs.wire.master.Heartbeat;
-import dev.kelpfs.wire.master.HeartbeatResponse;
-import dev.kelpfs.wire.master.KeepConnectedRequest;
-import dev.kelpfs.wire.master.KeepConnectedResponse;
 import dev.kelpfs.wire.master.LookupVolumeRequest;
 import dev.kelpfs.wire.master.LookupVolumeResponse;
-import dev.kelpfs.wire.master.PingRequest;
-import dev.kelpfs.wire.master.PingResponse;
 import dev.kelpfs.wire.master.SeaweedGrpc;
-import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
-import io.grpc.ServerServiceDefinition;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -39,13 +28,12 @@ import java.util.stream.Collectors;
  * to the leader. Rejects all other calls the way a non-leader master does, so that clients look for the leader.
  * Thread-safe.
  */
-public final class MasterFollowerService implements BindableService {
+public final class MasterFollowerService extends NonLeaderService {
     private static final int CONFIGURATION_TIMEOUT_SECONDS = 5;
 
     private final FollowerVolumeMap volumes;
     private final TokenKey writeTokens;
     private final RpcChannels channels;
-    private final InstantSource clock;
     private final Executor blockingExecutor;
     private final LookupResponses cachedLookups;
 
@@ -60,51 +48,17 @@ public final class MasterFollowerService implements BindableService {
             RpcChannels channels,
             InstantSource clock,
             Executor blockingExecutor) {
+        super(clock);
         this.volumes = volumes;
         this.writeTokens = writeTokens;
         this.channels = channels;
-        this.clock = clock;
+
         this.blockingExecutor = blockingExecutor;
         this.cachedLookups = new LookupResponses((volume, collection) -> volumes.find(volume), writeTokens);
     }
 
     @Override
-    public ServerServiceDefinition bindService() {
-        ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(SeaweedGrpc.getServiceDescriptor());
-        for (MethodDescriptor<?, ?> method : SeaweedGrpc.getServiceDescriptor().getMethods()) {
-            switch (String.valueOf(method.getBareMethodName())) {
-                case "LookupVolume" ->
-                    service.addMethod(SeaweedGrpc.getLookupVolumeMethod(), ServerCalls.asyncUnaryCall(this::lookup));
-                case "Ping" -> service.addMethod(SeaweedGrpc.getPingMethod(), ServerCalls.asyncUnaryCall(this::ping));
-                case "GetMasterConfiguration" ->
-                    service.addMethod(
-                            SeaweedGrpc.getGetMasterConfigurationMethod(),
-                            ServerCalls.asyncUnaryCall(this::configuration));
-                case "KeepConnected" ->
-                    service.addMethod(
-                            SeaweedGrpc.getKeepConnectedMethod(), ServerCalls.asyncBidiStreamingCall(this::sendLeader));
-                case "SendHeartbeat" ->
-                    service.addMethod(
-                            SeaweedGrpc.getSendHeartbeatMethod(),
-                            ServerCalls.asyncBidiStreamingCall(this::redirectToLeader));
-                default -> addRejected(service, method);
-            }
-        }
-        return service.build();
-    }
-
-    private <Q, A> void addRejected(ServerServiceDefinition.Builder service, MethodDescriptor<Q, A> method) {
-        service.addMethod(
-                method,
-                method.getType() == MethodDescriptor.MethodType.UNARY
-                        ? ServerCalls.asyncUnaryCall((request, response) -> response.onError(notServed()))
-                        : ServerCalls.asyncBidiStreamingCall(response -> {
-                            response.onError(notServed());
-                            return new DiscardingObserver<>();
-                        }));
-    }
-
-    private void lookup(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> response) {
+    void lookup(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> response) {
         Set<VolumeId> unknown = LookupResponses.requestedVolumes(request).stream()
                 .filter(volume -> !(volumes.find(volume) instanceof Found.Available))
                 .collect(Collectors.toSet());
@@ -122,25 +76,11 @@ public final class MasterFollowerService implements BindableService {
         }));
     }
 
-    private void ping(PingRequest request, StreamObserver<PingResponse> response) {
-        if (!request.getTarget().isEmpty()) {
-            response.onError(notServed());
-            return;
-        }
-        long nanos = EpochNanos.now(clock);
-        GrpcResponses.respond(
-                response,
-                () -> PingResponse.newBuilder()
-                        .setStartTimeNs(nanos)
-                        .setStopTimeNs(nanos)
-                        .build());
-    }
-
     /** Forwards the request to the leader; the response includes the leader's address. */
-    private void configuration(
-            GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> response) {
+    @Override
+    void configuration(GetMasterConfigurationRequest request, StreamObserver<GetMasterConfigurationResponse> response) {
         Optional<ServerAddress> leader = volumes.leader();
-        if (leader.isEmpty()) response.onError(notServed());
+        if (leader.isEmpty()) response.onError(notLeader());
         else {
             blockingExecutor.execute(() -> GrpcResponses.respond(
                     response,
@@ -150,15 +90,18 @@ public final class MasterFollowerService implements BindableService {
         }
     }
 
-    private StreamObserver<Heartbeat> redirectToLeader(StreamObserver<HeartbeatResponse> response) {
-        return GrpcResponses.redirectHeartbeats(response, volumes.leader(), this::notServed);
+    @Override
+    <Q, A> void leaderCall(MethodDescriptor<Q, A> method, Q request, StreamObserver<A> response) {
+        response.onError(notLeader());
     }
 
-    private StreamObserver<KeepConnectedRequest> sendLeader(StreamObserver<KeepConnectedResponse> response) {
-        return GrpcResponses.redirectClient(response, volumes.leader(), this::notServed);
+    @Override
+    Optional<ServerAddress> leader() {
+        return volumes.leader();
     }
 
-    private StatusRuntimeException notServed() {
+    @Override
+    StatusRuntimeException notLeader() {
         String leader = volumes.leader().map(ServerAddress::http).orElse("one of " + volumes.masters());
         return NotLeader.status("master.follower only serves lookups; send this request to a master: " + leader)
                 .asRuntimeException();
