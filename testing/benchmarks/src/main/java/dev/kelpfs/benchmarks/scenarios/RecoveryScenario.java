@@ -14,6 +14,9 @@ import java.util.stream.IntStream;
 
 /** The cost of the retention window, and the speed of restores and snapshots, through {@code weed server -s3}. */
 final class RecoveryScenario implements Scenario {
+    /** Shorter times are lost in the variation of the shell's startup. */
+    private static final double MIN_SECONDS = 0.1;
+
     private final int objects;
     private final int snapshotObjects;
     private final byte[] content = new Seed(1).bytes(4096);
@@ -68,7 +71,7 @@ final class RecoveryScenario implements Scenario {
                     "-filer.initialRetention=" + window);
             this.gateway = store.awaitOpen(address);
             this.urls = S3Objects.createBucket(workspace, gateway, "/objects");
-            seconds("fs.retention -strict");
+            shell("fs.retention -strict");
         }
 
         /** Sends one request for each object, and returns the requests per second. */
@@ -83,8 +86,13 @@ final class RecoveryScenario implements Scenario {
                     }));
         }
 
-        /** Returns how long a shell command takes, including the start of the shell. */
+        /** Returns how much longer a shell command takes than one that only reads the settings. */
         double seconds(String command) throws Exception {
+            double startup = shell("fs.retention");
+            return Math.max(MIN_SECONDS, shell(command) - startup);
+        }
+
+        private double shell(String command) throws Exception {
             String shell = String.join(
                     "' '",
                     workspace
