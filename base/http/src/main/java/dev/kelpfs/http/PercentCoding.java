@@ -1,5 +1,6 @@
 package dev.kelpfs.http;
 
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -14,7 +15,7 @@ public final class PercentCoding {
      * Percent-decodes a path, leaving {@code +} as is. Returns empty if a {@code %} is not followed by two hex digits.
      */
     public static Optional<String> decodePath(String raw) {
-        return decode(raw, false);
+        return decode(raw, false, StandardCharsets.UTF_8);
     }
 
     /**
@@ -22,25 +23,31 @@ public final class PercentCoding {
      * an invalid escape.
      */
     public static Optional<String> decodeQueryPart(String raw) {
-        return decode(raw, true);
+        return decode(raw, true, StandardCharsets.UTF_8);
     }
 
     /** Encodes a path so that it round-trips through {@link #decodePath}. Slashes are not escaped. */
     public static String encodePath(String path) {
-        StringBuilder out = new StringBuilder(path.length() + 8);
-        for (byte b : path.getBytes(StandardCharsets.UTF_8)) {
+        return encode(path.getBytes(StandardCharsets.UTF_8), PLAIN_IN_PATH);
+    }
+
+    /** Escapes every byte except ASCII letters, digits and the characters in {@code punctuation}. */
+    public static String encode(byte[] bytes, String punctuation) {
+        StringBuilder out = new StringBuilder(bytes.length + 8);
+        for (byte b : bytes) {
             char c = (char) (b & 0xff);
             boolean plain = (c >= 'a' && c <= 'z')
                     || (c >= 'A' && c <= 'Z')
                     || (c >= '0' && c <= '9')
-                    || PLAIN_IN_PATH.indexOf(c) >= 0;
+                    || punctuation.indexOf(c) >= 0;
             if (plain) out.append(c);
             else out.append('%').append(HEX[c >> 4]).append(HEX[c & 15]);
         }
         return out.toString();
     }
 
-    private static Optional<String> decode(String raw, boolean plusIsSpace) {
+    /** Decodes text whose bytes are in the given charset, or returns empty if an escape is malformed. */
+    public static Optional<String> decode(String raw, boolean plusIsSpace, Charset charset) {
         if (isPlain(raw, plusIsSpace)) return Optional.of(raw);
         byte[] bytes = new byte[raw.length()];
         int length = 0;
@@ -57,7 +64,7 @@ public final class PercentCoding {
                 bytes[length++] = plusIsSpace && c == '+' ? (byte) ' ' : (byte) c;
             }
         }
-        return Optional.of(new String(bytes, 0, length, StandardCharsets.UTF_8));
+        return Optional.of(new String(bytes, 0, length, charset));
     }
 
     private static boolean isPlain(String raw, boolean plusIsSpace) {

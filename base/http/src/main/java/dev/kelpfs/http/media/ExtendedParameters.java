@@ -1,5 +1,6 @@
 package dev.kelpfs.http.media;
 
+import dev.kelpfs.http.PercentCoding;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -65,21 +66,7 @@ final class ExtendedParameters {
     }
 
     private static Optional<String> unescape(String text, boolean latin) {
-        byte[] bytes = new byte[text.length()];
-        int length = 0;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '%') {
-                int high = i + 2 < text.length() ? Character.digit(text.charAt(i + 1), 16) : -1;
-                int low = i + 2 < text.length() ? Character.digit(text.charAt(i + 2), 16) : -1;
-                if (high < 0 || low < 0) return Optional.empty();
-                bytes[length++] = (byte) (high << 4 | low);
-                i += 2;
-            } else {
-                bytes[length++] = (byte) c;
-            }
-        }
-        return Optional.of(new String(bytes, 0, length, latin ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8));
+        return PercentCoding.decode(text, false, latin ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8);
     }
 
     /**

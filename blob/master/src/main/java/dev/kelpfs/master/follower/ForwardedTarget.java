@@ -1,10 +1,11 @@
 package dev.kelpfs.master.follower;
 
+import dev.kelpfs.http.PercentCoding;
+import java.nio.charset.StandardCharsets;
+
 /** Rewrites a request target into a valid URI that a master parses to the same path and parameters. */
 final class ForwardedTarget {
-    private static final char[] HEX = "0123456789ABCDEF".toCharArray();
     private static final String ALLOWED = "-_.~!$&'()*+,;=:@/?";
-    private static final int ESCAPE_CHARS = 3;
 
     private ForwardedTarget() {}
 
@@ -21,7 +22,7 @@ final class ForwardedTarget {
         append(rawPath, out);
         char before = '?';
         for (String part : rawQuery.split("&")) {
-            if (part.isEmpty() || !hasValidEscapes(part)) continue;
+            if (part.isEmpty() || PercentCoding.decodeQueryPart(part).isEmpty()) continue;
             append(part, out.append(before));
             before = '&';
         }
@@ -29,25 +30,6 @@ final class ForwardedTarget {
     }
 
     private static void append(String raw, StringBuilder out) {
-        for (int i = 0; i < raw.length(); i++) {
-            char c = raw.charAt(i);
-            boolean stays = c == '%'
-                    || (c >= 'a' && c <= 'z')
-                    || (c >= 'A' && c <= 'Z')
-                    || (c >= '0' && c <= '9')
-                    || ALLOWED.indexOf(c) >= 0;
-            if (stays) out.append(c);
-            else out.append('%').append(HEX[c >> 4 & 15]).append(HEX[c & 15]);
-        }
-    }
-
-    private static boolean hasValidEscapes(String part) {
-        for (int i = part.indexOf('%'); i >= 0; i = part.indexOf('%', i + ESCAPE_CHARS)) {
-            boolean good = i + 2 < part.length()
-                    && Character.digit(part.charAt(i + 1), 16) >= 0
-                    && Character.digit(part.charAt(i + 2), 16) >= 0;
-            if (!good) return false;
-        }
-        return true;
+        out.append(PercentCoding.encode(raw.getBytes(StandardCharsets.ISO_8859_1), "%" + ALLOWED));
     }
 }

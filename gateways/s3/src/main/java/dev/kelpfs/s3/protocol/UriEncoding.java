@@ -1,23 +1,17 @@
 package dev.kelpfs.s3.protocol;
 
+import dev.kelpfs.http.PercentCoding;
 import java.nio.charset.StandardCharsets;
 
 /** The percent-encoding used in signatures and listings. */
 public final class UriEncoding {
-    private static final char[] HEX = "0123456789ABCDEF".toCharArray();
 
     private UriEncoding() {}
 
     /** Encodes everything but letters, digits and {@code -._~}. */
     public static String encode(String text, boolean keepsSlashes) {
         if (isPlain(text, keepsSlashes)) return text;
-        StringBuilder out = new StringBuilder(text.length() + 8);
-        for (byte b : text.getBytes(StandardCharsets.UTF_8)) {
-            char c = (char) (b & 0xff);
-            if (isPlain(c) || (keepsSlashes && c == '/')) out.append(c);
-            else out.append('%').append(HEX[c >> 4]).append(HEX[c & 15]);
-        }
-        return out.toString();
+        return PercentCoding.encode(text.getBytes(StandardCharsets.UTF_8), keepsSlashes ? "-._~/" : "-._~");
     }
 
     /** Returns whether a character is unreserved and needs no encoding. */
