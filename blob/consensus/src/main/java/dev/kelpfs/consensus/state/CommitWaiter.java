@@ -3,11 +3,23 @@ package dev.kelpfs.consensus.state;
 import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.wire.kelp.MasterCommand;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 
 /** Commits a command synchronously, for callers that cannot proceed without the result. */
 public final class CommitWaiter {
     private CommitWaiter() {}
+
+    /** Waits for a proposed change, whatever its result. */
+    public static void await(Future<?> change) throws IOException, InterruptedException {
+        try {
+            change.get();
+        } catch (ExecutionException e) {
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw new IOException("failed to commit the change: " + cause.getMessage(), e);
+        }
+    }
 
     /**
      * Proposes a command and blocks until it is applied.

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.function.Function;
@@ -178,7 +177,7 @@ public final class CollectionRemover {
         for (NodeLocation holder : holders) deletions.add(threads.submit(() -> removeOn(holder, collection)));
         List<String> failures = new ArrayList<>();
         for (Future<String> deletion : deletions) {
-            String failure = result(deletion);
+            String failure = VolumeServerCalls.failureOf(deletion);
             if (!failure.isEmpty()) failures.add(failure);
         }
         if (!absent.isEmpty()) {
@@ -218,13 +217,5 @@ public final class CollectionRemover {
         }
         topology.collectionRemoved(holder.nodeId(), collection);
         return "";
-    }
-
-    private static String result(Future<String> deletion) throws InterruptedException {
-        try {
-            return deletion.get();
-        } catch (ExecutionException e) {
-            return String.valueOf(e.getCause());
-        }
     }
 }

@@ -5,12 +5,12 @@ import dev.kelpfs.master.placement.PlacementResult;
 import dev.kelpfs.master.placement.PlacementRule;
 import dev.kelpfs.master.placement.UnavailabilityReason;
 import dev.kelpfs.master.topology.LiveTopology;
+import dev.kelpfs.master.volumeserver.VolumeServerCalls;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.random.RandomGenerator;
@@ -137,22 +137,9 @@ final class ReachableServers {
         }
         Map<String, String> unresponsive = new LinkedHashMap<>();
         for (Map.Entry<String, Future<String>> one : probes.entrySet()) {
-            String reason = outcome(one.getValue());
+            String reason = VolumeServerCalls.failureOf(one.getValue());
             if (!reason.isEmpty()) unresponsive.put(one.getKey(), reason);
         }
         return unresponsive;
-    }
-
-    /**
-     * Waits for a task to finish.
-     *
-     * @return the failure reason that the task returned or threw, or the empty string on success
-     */
-    static String outcome(Future<String> task) throws InterruptedException {
-        try {
-            return task.get();
-        } catch (ExecutionException e) {
-            return String.valueOf(e.getCause());
-        }
     }
 }

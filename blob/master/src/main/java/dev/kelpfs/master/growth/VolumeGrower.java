@@ -10,6 +10,7 @@ import dev.kelpfs.master.placement.CandidateNode;
 import dev.kelpfs.master.placement.PlacementResult;
 import dev.kelpfs.master.topology.LayoutKey;
 import dev.kelpfs.master.topology.LiveTopology;
+import dev.kelpfs.master.volumeserver.VolumeServerCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -421,7 +422,7 @@ public final class VolumeGrower {
         int created = 0;
         String failure = "";
         for (Future<String> one : creations) {
-            String reason = ReachableServers.outcome(one);
+            String reason = VolumeServerCalls.failureOf(one);
             if (reason.isEmpty()) created++;
             else failure = reason;
         }

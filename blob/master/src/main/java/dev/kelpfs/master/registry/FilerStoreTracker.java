@@ -1,6 +1,7 @@
 package dev.kelpfs.master.registry;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.consensus.state.CommitWaiter;
 import dev.kelpfs.consensus.state.FilerRegistry;
 import dev.kelpfs.consensus.state.StateCommands;
 import dev.kelpfs.consensus.state.StateLog;
@@ -19,7 +20,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -152,7 +152,7 @@ public final class FilerStoreTracker {
                     .build()));
         }
         try {
-            await(removal);
+            CommitWaiter.await(removal);
         } finally {
             synchronized (this) {
                 keys.forEach(removed::remove);
@@ -172,19 +172,10 @@ public final class FilerStoreTracker {
                     + " filer groups; remove retired filers with cluster.forget -filer=<host:port>");
         }
         if (record.getVersion() > 0) {
-            await(log.propose(StateCommands.changeRegistry(
+            CommitWaiter.await(log.propose(StateCommands.changeRegistry(
                     ChangeRegistry.newBuilder().addFilerGroups(record).build())));
         }
         return log.read(state -> state.filers().group(record.getGroup()));
-    }
-
-    private static void await(CompletableFuture<?> change) throws IOException, InterruptedException {
-        try {
-            change.get();
-        } catch (ExecutionException e) {
-            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            throw new IOException("failed to commit the change: " + cause.getMessage(), e);
-        }
     }
 
     private List<KnownNames> matching(String filer) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.master.registry;
 
+import dev.kelpfs.consensus.state.CommitWaiter;
 import dev.kelpfs.consensus.state.Registry;
 import dev.kelpfs.consensus.state.StateCommands;
 import dev.kelpfs.consensus.state.StateLog;
@@ -17,9 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -101,12 +100,7 @@ public final class NodeRemoval {
     }
 
     private void commit(MasterCommand command) throws IOException, InterruptedException {
-        try {
-            log.propose(command).get();
-        } catch (ExecutionException e) {
-            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            throw new IOException("failed to commit the change: " + cause.getMessage(), e);
-        }
+        CommitWaiter.await(log.propose(command));
     }
 
     private void checkSafeToForget(RegisteredNode node) throws IOException {

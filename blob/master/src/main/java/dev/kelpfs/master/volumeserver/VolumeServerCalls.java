@@ -10,6 +10,8 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -79,5 +81,14 @@ public final class VolumeServerCalls {
     /** Returns a server's gRPC address. */
     public static ServerAddress address(NodeLocation server) {
         return ServerAddress.parse(server.url(), server.grpcPort());
+    }
+
+    /** Waits for a call that returns the reason for its failure, or an empty string. An exception counts as a reason. */
+    public static String failureOf(Future<String> call) throws InterruptedException {
+        try {
+            return call.get();
+        } catch (ExecutionException e) {
+            return String.valueOf(e.getCause());
+        }
     }
 }
