@@ -85,6 +85,16 @@ public interface Disk {
         }
     }
 
+    /** Copies a file to a path that does not exist yet, and syncs the copy but not its directory. */
+    default void copy(Path from, Path to, ByteBuffer buffer) throws IOException {
+        try (DiskFile source = open(from, Open.READ);
+                DiskFile target = open(to, Open.CREATE_NEW)) {
+            for (long copied = 0; source.read(buffer.clear(), copied) > 0; copied += buffer.limit())
+                target.write(buffer.flip(), copied);
+            target.sync();
+        }
+    }
+
     /** Returns the content of a small file, or its first {@code maxBytes} bytes if it is longer. */
     default ByteBuffer read(Path path, int maxBytes) throws IOException {
         try (DiskFile file = open(path, Open.READ)) {

@@ -1,8 +1,6 @@
 package dev.kelpfs.storage.files;
 
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.disk.Disk.Open;
-import dev.kelpfs.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -20,17 +18,7 @@ public final class IndexRelocation {
      */
     public static void run(Disk disk, VolumeFiles from, VolumeFiles to) throws IOException {
         disk.delete(to.stagedIdx());
-        try (DiskFile source = disk.open(from.idx(), Open.READ);
-                DiskFile target = disk.open(to.stagedIdx(), Open.CREATE_NEW)) {
-            ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
-            long copied = 0;
-            while (source.read(buffer.clear(), copied) > 0) {
-                int length = buffer.flip().remaining();
-                target.write(buffer, copied);
-                copied += length;
-            }
-            target.sync();
-        }
+        disk.copy(from.idx(), to.stagedIdx(), ByteBuffer.allocateDirect(BUFFER_BYTES));
         disk.rename(to.stagedIdx(), to.idx());
         disk.syncDirectory(to.indexDirectory());
         disk.delete(from.idx());

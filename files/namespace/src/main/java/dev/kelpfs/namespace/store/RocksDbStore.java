@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.entry.EntryCodec;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
@@ -317,7 +316,7 @@ public final class RocksDbStore implements EntryStore {
         disk.deleteTree(outgoing);
         disk.createPrivateDirectory(incoming);
         ByteBuffer buffer = ByteBuffer.allocateDirect(COPY_BUFFER_BYTES);
-        for (String name : disk.list(checkpoint)) copy(disk, checkpoint.resolve(name), incoming.resolve(name), buffer);
+        for (String name : disk.list(checkpoint)) disk.copy(checkpoint.resolve(name), incoming.resolve(name), buffer);
         disk.syncDirectory(incoming);
         closeFiles();
         disk.rename(directory, outgoing);
@@ -332,17 +331,6 @@ public final class RocksDbStore implements EntryStore {
         cache = new EntryCache();
         closed = false;
         disk.deleteTree(outgoing);
-    }
-
-    private static void copy(Disk disk, Path from, Path to, ByteBuffer buffer) throws IOException {
-        try (DiskFile source = disk.open(from, Disk.Open.READ);
-                DiskFile target = disk.open(to, Disk.Open.CREATE_NEW)) {
-            for (long position = 0; source.read(buffer.clear(), position) != DiskFile.END_OF_FILE; ) {
-                target.write(buffer.flip(), position);
-                position += buffer.limit();
-            }
-            target.sync();
-        }
     }
 
     private Rows open(EntryPath directory, NameRange range) throws RocksDBException {
