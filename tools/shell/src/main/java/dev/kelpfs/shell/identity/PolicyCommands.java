@@ -12,6 +12,7 @@ import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.iam.Identity;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -107,7 +108,7 @@ public final class PolicyCommands {
         }
         String name = run.required("name");
         if (run.flags().isOn("put")) {
-            String document = PrivateFile.read(LocalPath.of(run.required("file")));
+            String document = Files.readString(LocalPath.of(run.required("file")));
             IdentityChanges.apply(run.admin(), changes -> put(changes, name, document));
         } else if (run.flags().isOn("get")) {
             run.out().println(files.require(RecordKind.POLICIES, name).getContent());

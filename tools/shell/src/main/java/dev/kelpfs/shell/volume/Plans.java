@@ -14,6 +14,11 @@ public final class Plans {
     /** The {@code -apply} flag of single-step commands, which defaults to true. */
     static final Flag APPLY = Flag.toggle("apply", true, "use -apply=false for a dry run");
 
+    static final Flag COLLECTION_PATTERN = Flag.text(
+            "collectionPattern",
+            "",
+            "collection name pattern; supports * and ?; use _default for the unnamed collection");
+
     private Plans() {}
 
     /** Returns the value of {@link #APPLY}, and checks that the admin lock is held if it is true. */

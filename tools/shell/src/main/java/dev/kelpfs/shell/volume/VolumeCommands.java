@@ -58,10 +58,7 @@ public final class VolumeCommands {
                                         "v",
                                         VolumeTree.ALL,
                                         "level of detail: 0 topology, 1 data centers, 2 racks, 3 servers, 4 disks, 5 volumes"),
-                                Flag.text(
-                                        "collectionPattern",
-                                        "",
-                                        "collection name pattern; supports * and ?; use _default for the unnamed collection"),
+                                Plans.COLLECTION_PATTERN,
                                 Flag.toggle("readonly", false, "show only read-only volumes"),
                                 Flag.toggle("writable", false, "show only volumes that are writable and not full"),
                                 Flag.integer("volumeId", 0, "show only this volume"),
@@ -127,10 +124,7 @@ public final class VolumeCommands {
                 The leader runs the same repairs automatically once a server has been down for a grace period.
                 Examples: volume.fix.replication; volume.fix.replication -apply""")
                         .flags(
-                                Flag.text(
-                                        "collectionPattern",
-                                        "",
-                                        "collection name pattern; supports * and ?; use _default for the unnamed collection"),
+                                Plans.COLLECTION_PATTERN,
                                 Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
                                 Flag.toggle("force", false, "legacy alias for -apply"),
                                 Flag.toggle("doDelete", true, "also remove excess replicas"),

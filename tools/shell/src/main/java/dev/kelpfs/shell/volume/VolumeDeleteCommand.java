@@ -43,8 +43,7 @@ final class VolumeDeleteCommand {
     private VolumeDeleteCommand() {}
 
     private static void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        boolean apply = run.flags().isOn(Plans.APPLY.name());
-        if (apply) run.requireLock();
+        boolean apply = Plans.applies(run);
         String node = run.required("node");
         long volume = VolumeIdFlags.parse(run.required("volumeId"));
         Duration limit = run.flags().duration("timeout");

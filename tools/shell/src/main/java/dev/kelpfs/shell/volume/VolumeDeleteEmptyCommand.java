@@ -25,10 +25,7 @@ final class VolumeDeleteEmptyCommand {
                 that its replica is empty before deleting it.
                 Example: volume.deleteEmpty -quietFor=1h -apply""")
             .flags(
-                    Flag.text(
-                            "collectionPattern",
-                            "",
-                            "collection name pattern; supports * and ?; use _default for the unnamed collection"),
+                    Plans.COLLECTION_PATTERN,
                     Flag.duration("quietFor", "24h", "select only volumes with no writes for this long"),
                     Flag.toggle("apply", false, "delete the volumes; without this flag, do a dry run"),
                     Flag.toggle("force", false, "legacy alias for -apply"))
