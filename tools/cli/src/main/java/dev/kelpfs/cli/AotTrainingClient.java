@@ -3,6 +3,7 @@ package dev.kelpfs.cli;
 import dev.kelpfs.core.Polling;
 import dev.kelpfs.core.Ticker;
 import java.io.IOException;
+import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -18,7 +19,7 @@ final class AotTrainingClient {
 
     private static final int ATTEMPTS = 3;
     private static final int PATHS = 10;
-    private static final Polling STARTUP = new Polling(Ticker.system(), Duration.ofSeconds(10), Duration.ofMillis(50));
+    private static final Polling STARTUP = new Polling(Ticker.system(), Duration.ofSeconds(30), Duration.ofMillis(50));
     private static final int FILE_BYTES = 1024;
     private static final Pattern FILE_ID = Pattern.compile("\"fid\":\"([^\"]+)\"");
     private static final Pattern LEADER = Pattern.compile("\"Leader\":\"[^\"]*?:([0-9]+)");
@@ -110,7 +111,8 @@ final class AotTrainingClient {
      */
     private static String requestUntilMatch(TrainingConnection master, String path, Pattern expected)
             throws IOException, InterruptedException {
-        return STARTUP.retry(IOException.class::isInstance, () -> find(expected, master.call("GET", path, "", "")));
+        return STARTUP.retry(
+                ProtocolException.class::isInstance, () -> find(expected, master.call("GET", path, "", "")));
     }
 
     private static void round(TrainingConnection master, TrainingConnection volume, int number)
@@ -137,7 +139,7 @@ final class AotTrainingClient {
 
     private static String find(Pattern pattern, String text) throws IOException {
         Matcher matcher = pattern.matcher(text);
-        if (!matcher.find()) throw new IOException("expected " + pattern + " in the response, got: " + text);
+        if (!matcher.find()) throw new ProtocolException("expected " + pattern + " in the response, got: " + text);
         return matcher.group(1);
     }
 }

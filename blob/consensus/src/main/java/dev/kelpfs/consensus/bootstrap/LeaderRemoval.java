@@ -40,7 +40,6 @@ final class LeaderRemoval {
      * @throws IOException on timeout
      */
     void request(ServerAddress leader, ServerAddress removed) throws IOException {
-
         RaftRemoveServerRequest request =
                 RaftRemoveServerRequest.newBuilder().setId(removed.http()).build();
         try {

@@ -54,7 +54,6 @@ public final class RaftMemberChanges implements MemberChanges {
                 throw new IOException(address.http() + " did not join within " + JOIN_TIMEOUT.toSeconds()
                         + " s; start it with -peers=" + self.http() + " and an empty directory, then add it again");
             }
-
         } finally {
             admission.disallow(address);
         }

@@ -157,7 +157,6 @@ public final class RecordReader {
     /** Fills the buffer, leaving its position at the limit. */
     public static void readFully(DiskFile file, Path path, ByteBuffer target, long from, long recordOffset)
             throws IOException {
-
         if (!file.fill(target, from)) {
             throw new CorruptRecordException(path, recordOffset, "unexpected end of file inside the record");
         }

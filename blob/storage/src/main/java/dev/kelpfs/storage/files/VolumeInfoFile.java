@@ -128,7 +128,6 @@ public final class VolumeInfoFile {
 
     /** Formats the info as JSON. */
     public static String format(VolumeInfo info) {
-
         // Concatenate manually, because String.format would load the locale's decimal symbols on every startup.
         return String.join(
                         ",",

@@ -203,7 +203,6 @@ public final class CorruptRecords {
     }
 
     private void save() {
-
         updating.lock();
         try {
             StringBuilder text = new StringBuilder();

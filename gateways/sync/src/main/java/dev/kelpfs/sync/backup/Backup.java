@@ -111,7 +111,6 @@ public final class Backup {
     }
 
     private static Scope scope(FilerClient filer, Options options) throws IOException {
-
         List<String> excluded =
                 Stream.concat(options.excluded.stream(), Scope.SECRETS.stream()).toList();
         return Scope.of(filer, options.directory, excluded);

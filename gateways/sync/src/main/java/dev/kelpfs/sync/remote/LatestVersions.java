@@ -40,7 +40,6 @@ final class LatestVersions {
      * @param buckets the filer's buckets directory
      */
     LatestVersions(FilerClient filer, Mounts mounts, ByteRate rate, String buckets) {
-
         this.mounts = mounts;
         this.rate = rate;
         this.versions = new VersionedObjects(filer, buckets);

@@ -259,7 +259,6 @@ final class Cluster {
         final String label;
 
         Deployment(String label) {
-
             this.label = label;
         }
     }

@@ -34,7 +34,7 @@ final class DownloadedFile {
     /**
      * Writes the content to the target.
      *
-     * @param progress called with the number of bytes received so far
+     * @param progress counts the bytes received
      */
     static void write(FileContent content, Path target, Progress progress) throws IOException {
         Path directory = requireNonNull(target.toAbsolutePath().getParent());

@@ -104,7 +104,6 @@ public final class FilerMetaTailCommand {
 
     /** Returns a filter that accepts a change if the entry's old or new name matches the pattern. */
     private static Predicate<SubscribeMetadataResponse> filter(String pattern) throws InvalidArgumentsException {
-
         if (pattern.isEmpty()) return change -> true;
         PathMatcher matcher = GlobFlag.of("pattern", pattern);
         boolean isPath = pattern.contains("/");

@@ -98,7 +98,6 @@ public final class FilerAccess {
                 filer.requireReachable(FIRST_RESPONSE_TIMEOUT);
                 return filer;
             } catch (FilerException e) {
-
                 if (!e.isUnanswered() || Thread.currentThread().isInterrupted()) {
                     filer.close();
                     throw e;

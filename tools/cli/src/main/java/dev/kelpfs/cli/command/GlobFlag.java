@@ -10,7 +10,6 @@ public final class GlobFlag {
 
     /** Parses the value of a flag. An empty value matches every file name. */
     public static PathMatcher of(String flag, String pattern) throws InvalidArgumentsException {
-
         try {
             return FileSystems.getDefault().getPathMatcher("glob:" + (pattern.isEmpty() ? "*" : pattern));
         } catch (PatternSyntaxException e) {

@@ -294,7 +294,6 @@ public final class VolumeCommands {
 
     private static void fixReplication(CommandRun run)
             throws CommandException, ServerCallException, InterruptedException {
-
         PlanRunner.Limits limits =
                 new PlanRunner.Limits(number(run, "maxParallelization"), number(run, "maxParallelizationPerServer"));
         Plans.run(run, planner(run), 0, limits, Math.clamp(run.flags().integer("retry"), 0, MAX_CONCURRENT));
