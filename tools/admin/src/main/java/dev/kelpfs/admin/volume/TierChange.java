@@ -8,6 +8,7 @@ import dev.kelpfs.repair.step.ReplicaReconciler;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.repair.step.VolumeServers;
 import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.wire.volume.ReadVolumeFileStatusRequest;
 import dev.kelpfs.wire.volume.VacuumVolumeCommitRequest;
 import dev.kelpfs.wire.volume.VacuumVolumeCompactRequest;
 import dev.kelpfs.wire.volume.VolumeCopyRequest;
@@ -223,6 +224,21 @@ public final class TierChange {
                 replica,
                 stub -> stub.volumeTierMoveDatFromRemote(request)
                         .forEachRemaining(response -> count(counted, response.getProcessed())));
+        // SeaweedFS 4.18 goes on reading from an object that it is told to keep, which the last replica would then
+        // delete.
+        ReadVolumeFileStatusRequest status = ReadVolumeFileStatusRequest.newBuilder()
+                .setVolumeId(volume.id().bits())
+                .build();
+        int objects = servers.invoke(
+                        "report the status of volume " + volume.id(),
+                        replica.address(),
+                        VolumeServers.SHORT_TIMEOUT,
+                        stub -> stub.readVolumeFileStatus(status))
+                .getVolumeInfo()
+                .getFilesCount();
+        if (objects > 0)
+            throw new StepFailedException(
+                    replica.address() + " downloaded volume " + volume.id() + " but still refers to its object");
     }
 
     private void count(long[] counted, long bytes) {
