@@ -18,7 +18,7 @@ import java.util.List;
  */
 final class EncodedRanges implements Scenario {
     private static final int SERVERS = 3;
-    private static final int FILES = 200;
+    private static final int FILES = 64;
     private static final List<String> RANGE = List.of("Range: bytes=262144-327679");
 
     private final Loads loads;
