@@ -190,6 +190,10 @@ class UnresponsiveServersIT {
                 .build());
         cluster.master.volumes.add(
                 FakeMaster.volume(11, "").setReplicaPlacement(1).build());
+        cluster.master.volumes.add(FakeMaster.volume(12, "cold")
+                .setRemoteStorageName("s3.default")
+                .setRemoteStorageKey("key")
+                .build());
         cluster.master.ecVolumes.add(VolumeEcShardInformationMessage.newBuilder()
                 .setId(9)
                 .setEcIndexBits((1 << 14) - 1)
@@ -208,6 +212,13 @@ class UnresponsiveServersIT {
                 .setId(CommandLines.SECOND_SERVER)
                 .setGrpcPort(SECOND_PORT)
                 .putDiskInfos("", disk)
+                .putDiskInfos(
+                        "ssd",
+                        DiskInfo.newBuilder()
+                                .setType("ssd")
+                                .setMaxVolumeCount(1)
+                                .setFreeVolumeCount(1)
+                                .build())
                 .build());
     }
 }
