@@ -113,9 +113,20 @@ public final class ChunkManifests {
         for (FileChunk chunk : chunks) {
             if (!chunk.getIsChunkManifest()) resolved.add(chunk);
             else if (chunk.getOffset() < to && VisibleChunks.endOf(chunk) > from) {
-                resolve(loadCached(checkDepth(chunk, depth)), from, to, resolved, depth + 1);
+                resolve(withSseTypeOf(chunk, loadCached(checkDepth(chunk, depth))), from, to, resolved, depth + 1);
             }
         }
+    }
+
+    /** Passes on the type that {@link EntryContent#withSseTypes} gave a manifest, unless its chunks have their own. */
+    private static List<FileChunk> withSseTypeOf(FileChunk manifest, List<FileChunk> listed) {
+        if (manifest.getSseTypeValue() == 0 || listed.stream().anyMatch(chunk -> chunk.getSseTypeValue() != 0))
+            return listed;
+        return listed.stream()
+                .map(chunk -> chunk.toBuilder()
+                        .setSseTypeValue(manifest.getSseTypeValue())
+                        .build())
+                .toList();
     }
 
     /**

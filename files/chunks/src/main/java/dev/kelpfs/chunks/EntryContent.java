@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.Md5;
 import dev.kelpfs.entry.ChunkIds;
+import dev.kelpfs.entry.ContentAttributes;
 import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
@@ -47,14 +48,37 @@ public final class EntryContent {
                 && entry.getRemoteEntry().getRemoteSize() > 0;
     }
 
-    /** Returns whether the content was encrypted by an S3 gateway, in which case its stored bytes are not its content. */
+    /**
+     * Returns whether the content was encrypted by an S3 gateway, in which case its stored bytes are not its content. An entry that does not come from the file API needs {@link #withSseTypes} first.
+     */
     public static boolean isEncryptedByGateway(Entry entry) {
+        return hasTypedChunk(entry) || isEncryptedInline(entry);
+    }
+
+    private static boolean hasTypedChunk(Entry entry) {
         return entry.getChunksList().stream().anyMatch(chunk -> chunk.getSseTypeValue() != 0);
+    }
+
+    /** Returns whether the entry itself holds content that an S3 gateway has encrypted. */
+    public static boolean isEncryptedInline(Entry entry) {
+        return !entry.getContent().isEmpty() && ContentAttributes.encryption(entry) != SSEType.NONE;
+    }
+
+    /**
+     * Returns a stored entry whose chunks name their encryption. Older gateways recorded it only in the attributes, which cannot tell the object's chunks from those that a writer adds later.
+     */
+    public static Entry withSseTypes(Entry stored) {
+        SSEType type = ContentAttributes.encryption(stored);
+        if (type == SSEType.NONE || !stored.getContent().isEmpty() || hasTypedChunk(stored)) return stored;
+        Entry.Builder typed = stored.toBuilder();
+        typed.getChunksBuilderList().forEach(chunk -> chunk.setSseType(type));
+        return typed.build();
     }
 
     /** Returns whether the content is encrypted with a customer's key (SSE-C), which only S3 requests can supply. */
     public static boolean needsCustomerKey(Entry entry) {
-        return entry.getChunksList().stream().anyMatch(chunk -> chunk.getSseType() == SSEType.SSE_C);
+        return entry.getChunksList().stream().anyMatch(chunk -> chunk.getSseType() == SSEType.SSE_C)
+                || (isEncryptedInline(entry) && ContentAttributes.encryption(entry) == SSEType.SSE_C);
     }
 
     /** Returns the end offset of the last chunk, or 0 if there are no chunks. */
@@ -127,6 +151,6 @@ public final class EntryContent {
 
     /** Returns whether a file has server-side encryption, or is a draft that will have it. Its content must not be stored anywhere in the clear. */
     public static boolean isConfidential(Entry entry) {
-        return isEncryptedByGateway(entry) || entry.containsExtended(WriteAttributes.ENCRYPTION);
+        return isEncryptedByGateway(withSseTypes(entry)) || entry.containsExtended(WriteAttributes.ENCRYPTION);
     }
 }

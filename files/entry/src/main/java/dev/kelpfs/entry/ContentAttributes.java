@@ -2,6 +2,7 @@ package dev.kelpfs.entry;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.filer.SSEType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -44,7 +45,25 @@ public final class ContentAttributes {
             "seaweed-x-amz-acl",
             "seaweed-x-amz-owner");
 
+    /** Holds the wrapped key of an SSE-S3 object. */
+    public static final String SERVER_KEY = "x-seaweedfs-sse-s3-key";
+    /** Holds the wrapped key of an SSE-KMS object. */
+    public static final String KMS_KEY = "x-seaweedfs-sse-kms-key";
+    /** Holds the digest of an SSE-C object's key. Gateways differ in how they capitalize it. */
+    public static final String CUSTOMER_MD5 = "X-Amz-Server-Side-Encryption-Customer-Key-MD5";
+
     private ContentAttributes() {}
+
+    /** Returns the encryption that an object's attributes name, which is what S3 gateways go by. */
+    public static SSEType encryption(Entry object) {
+        if (object.getExtendedCount() == 0) return SSEType.NONE;
+        for (Map.Entry<String, ByteString> attribute : object.getExtendedMap().entrySet()) {
+            if (attribute.getKey().equalsIgnoreCase(CUSTOMER_MD5)
+                    && !attribute.getValue().isEmpty()) return SSEType.SSE_C;
+        }
+        if (object.containsExtended(KMS_KEY)) return SSEType.SSE_KMS;
+        return object.containsExtended(SERVER_KEY) ? SSEType.SSE_S3 : SSEType.NONE;
+    }
 
     /**
      * Removes these attributes from a file whose content is modified outside an S3 gateway. Otherwise the stale ETag

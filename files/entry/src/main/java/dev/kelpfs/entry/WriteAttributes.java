@@ -20,10 +20,18 @@ public final class WriteAttributes {
     /** Shown, but never stored, on a file whose data remains as a version after the file is deleted or replaced. */
     public static final String RETAINED = "Kelp-Write-Retained";
 
+    /** On the target of a directory rename that takes several commits, until the last one. Identifies the source. */
+    public static final String RENAME = "Kelp-Write-Rename";
+
     private WriteAttributes() {}
 
     public static boolean isDraft(Entry file) {
         return file.containsExtended(DRAFT);
+    }
+
+    /** Returns whether a file is a draft, or a superseded one that still lacks its encryption. */
+    public static boolean isUnfinished(Entry file) {
+        return isDraft(file) || file.containsExtended(ENCRYPTION);
     }
 
     /** Returns whether the data of a file that a transaction has found outlives the file, so that no client may delete it. */

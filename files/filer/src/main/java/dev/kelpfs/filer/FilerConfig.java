@@ -49,6 +49,8 @@ public final class FilerConfig extends ServerConfig<FilerConfig> {
 
     /** The keys for server-side encryption, which must be those of the S3 gateways. */
     public static final Setting<KeySource> ENCRYPTION = TABLE.value(KeySource.FILER);
+    /** How long a draft may go without a commit before the filers finish it. */
+    public static final Setting<Duration> DRAFT_TIMEOUT = TABLE.value(Duration.ofMinutes(15));
     /** The retention window that a new store starts with. Afterwards the store's own settings apply. */
     public static final Setting<Duration> INITIAL_RETENTION = TABLE.flag(
             Flag.duration(

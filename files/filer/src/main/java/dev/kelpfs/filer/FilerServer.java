@@ -32,6 +32,7 @@ import dev.kelpfs.filer.rpc.FilerGroupCalls;
 import dev.kelpfs.filer.rpc.FilerService;
 import dev.kelpfs.filer.rpc.RecoveryCalls;
 import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.filesystem.bucket.AbandonedDrafts;
 import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.filesystem.data.ClusterData;
 import dev.kelpfs.filesystem.data.DataDeletions;
@@ -78,6 +79,7 @@ public final class FilerServer {
     private static final long CHUNK_MEMORY_BYTES = 64 << 20;
     private static final Duration RETENTION_INTERVAL = Duration.ofHours(1);
     private static final Duration LOCK_CLEANUP_INTERVAL = Duration.ofSeconds(5);
+    private static final int DRAFT_CHECKS_PER_TIMEOUT = 5;
     private static final String NO_MESSAGES = "";
     private static final int MAJOR = 4;
     private static final int MINOR = 44;
@@ -227,6 +229,15 @@ public final class FilerServer {
                 readiness,
                 Optional.empty());
         BucketFiles view = view(config, server, stored, manifests);
+        AbandonedDrafts drafts = new AbandonedDrafts(view, store);
+        Duration draftTimeout = config.get(FilerConfig.DRAFT_TIMEOUT);
+        server.addComponent(new PeriodicTask(
+                        "finishing abandoned files",
+                        Thread.ofVirtual().name("kelp-filer-drafts").factory(),
+                        environment.ticker(),
+                        Duration.ofNanos(draftTimeout.toNanos() / DRAFT_CHECKS_PER_TIMEOUT),
+                        () -> drafts.finish(draftTimeout))
+                .start());
         FileWriter viewWriter = files.encrypting(view::encrypts);
         FilerRoutes.Parts parts = new FilerRoutes.Parts(
                 server.readiness(readiness),

@@ -3,6 +3,7 @@ package dev.kelpfs.filesystem;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.ChunkManifests;
@@ -11,12 +12,14 @@ import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.core.Durability;
 import dev.kelpfs.core.Md5;
 import dev.kelpfs.entry.ChunkIds;
+import dev.kelpfs.entry.ContentAttributes;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.filer.FilerCluster;
 import dev.kelpfs.filer.FilerConfig;
+import dev.kelpfs.filer.cluster.Member;
 import dev.kelpfs.filerclient.ChangeStream;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filerclient.FilerException;
@@ -34,10 +37,12 @@ import dev.kelpfs.fs.FileApi;
 import dev.kelpfs.fs.OpenFile;
 import dev.kelpfs.fs.WholeFiles;
 import dev.kelpfs.serving.Server;
+import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.EventNotification;
 import dev.kelpfs.wire.filer.FileChunk;
+import dev.kelpfs.wire.filer.FileChunkManifest;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.filer.SSEType;
 import dev.kelpfs.wire.kelp.EntryModification;
@@ -47,9 +52,11 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -61,7 +68,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -70,6 +79,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -82,6 +92,7 @@ class BucketFilesIT {
     private final AtomicInteger names = new AtomicInteger();
     private TestDirectory directory;
     private FilerCluster cluster;
+    private Server filer;
     private FileTree stored;
     private FileTree local;
     private RemoteFileTree remote;
@@ -102,7 +113,7 @@ class BucketFilesIT {
     void start() throws Exception {
         directory = TestDirectory.create("bucket-files");
         cluster = FilerCluster.start(directory);
-        Server filer = cluster.filer("names", config -> config.with(FilerConfig.DURABILITY, Durability.RELAXED));
+        filer = cluster.filer("names", config -> config.with(FilerConfig.DURABILITY, Durability.RELAXED));
         stored = new LocalFileTree(cluster.files().stored());
         local = new LocalFileTree(cluster.files());
         remote = RemoteFileTree.connect(FilerClientOptions.of(filer.address()), id -> "");
@@ -402,9 +413,188 @@ class BucketFilesIT {
                         .orElseThrow()
                         .getExtendedMap())
                 .containsKey("X-Amz-Meta-Kept");
-        assertRejected(
-                Reason.NOT_PERMITTED, () -> remote.rename(home, home.parent().child("elsewhere"), false));
-        assertThat(read(remote, target.child("f"))).isEqualTo("f");
+        EntryPath moved = home.parent().child("elsewhere").child("t");
+        remote.rename(home, moved.parent(), false);
+        assertThat(remote.find(home)).isEmpty();
+        assertThat(read(remote, moved.child("f"))).isEqualTo("f");
+        assertThat(history(moved)).containsExactly("\0\0\0");
+        assertThat(history(target)).containsExactly("-");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"VERSIONED", "SUSPENDED"})
+    void aNullVersionInADirectorysEntryMovesWithIt(Kind kind) throws IOException {
+        EntryPath home = in(kind);
+        put(stored, home.child("d").child("a"), "object");
+        put(stored, home.child("d").child("a").child("b"), "below");
+
+        remote.rename(home.child("d"), home.child("e"), false);
+
+        EntryPath moved = home.child("e").child("a");
+        assertThat(list(remote, home, NameRange.ALL)).containsExactly("e");
+        assertThat(read(remote, moved.child("b"))).isEqualTo("below");
+        remote.delete(moved.child("b"));
+        remote.delete(moved);
+        assertThat(read(remote, moved)).isEqualTo("object");
+    }
+
+    @Test
+    void anEncryptedObjectWithUntypedChunksInAManifestIsDecrypted() throws IOException {
+        EntryPath path = in(Kind.ENCRYPTED).child("old");
+        put(local, path, SECRET);
+        Entry.Builder old = stored.find(path).orElseThrow().toBuilder();
+        FileChunk data =
+                old.getChunks(0).toBuilder().clearSseType().clearSseMetadata().build();
+        byte[] list = FileChunkManifest.newBuilder().addChunks(data).build().toByteArray();
+        FileChunk manifest = stored.storeChunk(path, list, WriteSpec.of("", list.length));
+        old.setChunks(0, manifest.toBuilder().setIsChunkManifest(true).setSize(data.getSize()));
+        EntryPath folded = path.parent().child("folded");
+        stored.change(List.of(folded), changes -> {
+            changes.deleteKeepingData(path);
+            changes.put(folded, old.build());
+            return folded;
+        });
+
+        assertThat(read(remote, folded)).isEqualTo(SECRET);
+        assertThat(read(
+                        remote,
+                        remote.modify(folded, EntryModification.newBuilder().setCutTo(5))))
+                .isEqualTo("plain");
+    }
+
+    @Test
+    void aLargeDirectoryMovesInBatchesAndContinuesAfterAFailure() throws IOException {
+        EntryPath home = in(Kind.VERSIONED);
+        EntryPath from = home.child("from");
+        EntryPath to = home.child("to");
+        List<EntryPath> paths = new ArrayList<>();
+        for (int i = 0; i < 4001; i++) paths.add(from.child("d" + i / 1500).child("f" + i));
+        stored.change(List.of(from), changes -> {
+            for (EntryPath path : paths) changes.put(path, blank(0640).build());
+            return from;
+        });
+        paths.add(from.child("z"));
+        put(local, paths.getLast(), "needs a volume server");
+        cluster.setRules(filer, "{\"locations\":[{\"locationPrefix\":\"" + to + "/d1/\",\"readOnly\":true}]}");
+
+        assertThatIOException().isThrownBy(() -> local.rename(from, to, false)).withMessageContaining("only part");
+        Map<EntryPath, Entry> shown = new TreeMap<>();
+        walk(local, home, shown);
+        assertThat(shown).hasSameSizeAs(paths).containsKeys(paths.getFirst().moved(from, to), paths.getLast());
+        assertThat(paths).allMatch(path -> shown.containsKey(path) != shown.containsKey(path.moved(from, to)));
+        assertRejected(Reason.NOT_EMPTY, () -> remote.rename(in(Kind.VERSIONED), to, true));
+
+        cluster.setRules(filer, "{}");
+        remote.rename(from, to, false);
+
+        shown.clear();
+        walk(local, home, shown);
+        assertThat(shown.keySet())
+                .isEqualTo(paths.stream().map(path -> path.moved(from, to)).collect(Collectors.toSet()));
+        assertThat(list(remote, home, NameRange.ALL)).containsExactly("to");
+        assertThat(read(remote, to.child("z"))).isEqualTo("needs a volume server");
+        assertThat(remote.find(to).orElseThrow().getExtendedMap()).doesNotContainKey(WriteAttributes.RENAME);
+    }
+
+    /** Older gateways stored no type in the chunks, and small objects inline. */
+    @ParameterizedTest
+    @CsvSource({"LOCAL, false", "LOCAL, true", "REMOTE, false", "REMOTE, true"})
+    void anObjectIsEncryptedIfItsAttributesSaySo(Side side, boolean isInline) throws IOException {
+        FileTree files = files(side);
+        EntryPath home = in(Kind.ENCRYPTED);
+        EntryPath path = home.child("old");
+        put(local, path, SECRET);
+        Entry.Builder old = stored.find(path).orElseThrow().toBuilder().removeExtended(WriteAttributes.ID);
+        old.getChunksBuilderList().forEach(chunk -> chunk.clearSseType().clearSseMetadata());
+        if (isInline)
+            old.setContent(ByteString.readFrom(stored.open(old.getChunksList(), 0, SECRET.length())))
+                    .clearChunks();
+        stored.change(List.of(path), changes -> {
+            changes.put(path, old.build());
+            changes.put(
+                    home.child("customer"),
+                    blank(0640)
+                            .setContent(text("ciphertext"))
+                            .putExtended(ContentAttributes.CUSTOMER_MD5, text("digest"))
+                            .build());
+            return path;
+        });
+
+        assertThat(read(files, path)).isEqualTo(SECRET);
+        assertThat(read(files, files.modify(path, EntryModification.newBuilder().setFileMode(0600))))
+                .isEqualTo(SECRET);
+        assertThatIOException().isThrownBy(() -> read(files, home.child("customer")));
+        OpenFile file = open(files, path);
+        file.append(buffer("more"));
+        file.spill();
+        assertThat(read(file)).isEqualTo(SECRET + "more");
+        file.finish(path);
+        assertThat(read(files, path)).isEqualTo(SECRET + "more");
+        assertNoPlaintext(stored.find(path).orElseThrow());
+    }
+
+    @Test
+    void aRestartedFilerFinishesIdleDraftsAndTheirWritersContinue() throws Exception {
+        AtomicReference<Duration> timeout = new AtomicReference<>(Duration.ofDays(1));
+        Member member =
+                cluster.restartableFiler("drafts", config -> config.with(FilerConfig.DRAFT_TIMEOUT, timeout.get()));
+        Entry settings = stored.find(in(Kind.LOCKED_AND_ENCRYPTED).parent()).orElseThrow();
+        EntryPath bucket = EntryPath.parse("/buckets/drafts");
+        EntryPath path = bucket.child("idle");
+        try (RemoteFileTree files =
+                RemoteFileTree.connect(FilerClientOptions.of(member.server().address()), id -> "")) {
+            files.create(bucket.parent(), folder());
+            files.create(bucket, settings);
+            // Deleted chunks stay readable until their volume is vacuumed.
+            List<FileChunk> vacuumed = new ArrayList<>();
+            FileTree afterVacuum = new ForwardingFileTree(files) {
+                @Override
+                public InputStream open(Entry file, long offset, long length) throws IOException {
+                    if (!Collections.disjoint(file.getChunksList(), vacuumed)) throw new IOException("chunk not found");
+                    return files.open(file, offset, length);
+                }
+            };
+            files.create(path, blank(0640).build());
+            OpenFile idle = open(afterVacuum, path);
+            idle.append(buffer("first"));
+            idle.commit(path, false);
+            List<FileChunk> drafted = idle.stored().getChunksList();
+            idle.write(4, buffer("T, second"));
+            idle.spill();
+            OpenFile superseded = open(files, bucket.child("superseded"));
+            superseded.append(buffer("old"));
+            superseded.commit(bucket.child("superseded"), false);
+            put(files, bucket.child("superseded"), "new");
+
+            member.stop();
+            timeout.set(Duration.ofSeconds(1));
+            member.start();
+            FileTree raw = new LocalFileTree(cluster.files().stored());
+            Map<EntryPath, Entry> versions = new TreeMap<>();
+            Await.until("all drafts are finished", Duration.ofMinutes(1), () -> {
+                walk(raw, bucket, versions);
+                return versions.values().stream().noneMatch(WriteAttributes::isUnfinished);
+            });
+            assertThat(versions.values())
+                    .allMatch(EntryContent::isEncryptedByGateway)
+                    .allMatch(version -> ObjectLock.of(version).retention().isPresent());
+            vacuumed.addAll(drafted);
+
+            assertThat(read(idle)).isEqualTo("firsT, second");
+            idle.finish(path);
+            walk(raw, bucket, versions);
+            List<String> contents = new ArrayList<>();
+            for (Entry version : versions.values()) contents.add(read(files, version));
+            assertThat(contents).containsExactly("firsT, second", "first", "new", "old");
+        } finally {
+            member.stop();
+        }
+    }
+
+    private static String read(OpenFile file) throws IOException {
+        ByteBuffer content = ByteBuffer.allocate((int) file.size());
+        file.read(0, content.capacity()).copyTo(content);
+        return new String(content.array(), UTF_8);
     }
 
     @Test

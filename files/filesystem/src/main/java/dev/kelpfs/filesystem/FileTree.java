@@ -70,6 +70,11 @@ public interface FileTree extends FileApi, EntryLookup {
 
     /** Returns a chunked file's content for use as a response body. It fails now if a key is unavailable. */
     default ContentSource content(Entry file) throws IOException {
+        if (EntryContent.isEncryptedInline(file)) {
+            try (InputStream inline = open(file, 0, file.getContent().size())) {
+                return new InMemoryContent(inline.readAllBytes());
+            }
+        }
         if (!file.getContent().isEmpty())
             return new InMemoryContent(file.getContent().toByteArray());
         long bytes = EntryContent.size(file);

@@ -208,14 +208,14 @@ public interface FileApi {
     default InputStream open(Entry file, long offset, long length) throws IOException {
         if (EntryContent.isRemoteOnly(file))
             throw new IOException("content of " + file.getName() + " exists only in remote storage");
-        if (EntryContent.isEncryptedByGateway(file)) {
-            List<KeyRange> keys = keys(file, offset, length);
-            return new DecryptingStream(open(file.getChunksList(), offset, length), keys, offset);
-        }
-        if (file.getContent().isEmpty()) return open(file.getChunksList(), offset, length);
-        return file.getContent()
-                .substring((int) offset, (int) (offset + length))
-                .newInput();
+        boolean isEncrypted = EntryContent.isEncryptedByGateway(file);
+        List<KeyRange> keys = isEncrypted ? keys(file, offset, length) : List.of();
+        InputStream stored = file.getContent().isEmpty()
+                ? open(file.getChunksList(), offset, length)
+                : file.getContent()
+                        .substring((int) offset, (int) (offset + length))
+                        .newInput();
+        return isEncrypted ? new DecryptingStream(stored, keys, offset) : stored;
     }
 
     /**

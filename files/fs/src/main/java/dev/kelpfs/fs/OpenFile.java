@@ -73,6 +73,7 @@ public final class OpenFile {
     private final FileApi files;
     private final Settings settings;
     private final Supplier<EntryPath> path;
+    private final StoredBytes bytes;
     private final ReadAhead reads;
     private final DirtySegments dirty;
 
@@ -80,7 +81,7 @@ public final class OpenFile {
     private final Uploads uploads;
 
     /** The entry as stored on the filer. */
-    private Entry entry;
+    private volatile Entry entry;
 
     private long size;
 
@@ -125,7 +126,8 @@ public final class OpenFile {
         this.size = EntryContent.size(entry);
         this.dirty = new DirtySegments(settings.data.chunkBytes());
         this.uploads = new Uploads(files, this.settings, path);
-        this.reads = new ReadAhead(new StoredBytes(files)::read, files::beforeBlocking, settings.threads, readMemory);
+        this.bytes = new StoredBytes(files, path, this::stored);
+        this.reads = new ReadAhead(bytes::read, files::beforeBlocking, settings.threads, readMemory);
     }
 
     /** Makes every commit fail with PRECONDITION_FAILED unless the file's {@link ModifiedEntry#WRITER_KEY} is this id. */
@@ -489,7 +491,7 @@ public final class OpenFile {
         if (!scattered.isWorthMerging()) return List.of();
         files.beforeBlocking();
         uploads.awaitAll();
-        return scattered.store(files, at, uploaded());
+        return scattered.store(files, at, bytes, uploaded());
     }
 
     private boolean modify(EntryPath at, EntryModification.Builder change) throws IOException {

@@ -53,13 +53,13 @@ final class ScatteredWrites {
      * @param base the content under the writes
      * @return no chunks after a failure, which may only mean that another client has replaced that content
      */
-    List<FileChunk> store(FileApi files, EntryPath path, Entry base) throws IOException {
+    List<FileChunk> store(FileApi files, EntryPath path, StoredBytes stored, Entry base) throws IOException {
         Uploads merged = new Uploads(files, settings, () -> path);
         try {
             for (List<Segment> group : groups) {
                 if (merged.bytesInFlight()
                         >= (long) settings.maxUploads() * settings.data().chunkBytes()) merged.awaitAll();
-                merged.start(List.of(group.size() == 1 ? group.get(0) : merge(group, files, base)));
+                merged.start(List.of(group.size() == 1 ? group.get(0) : merge(group, stored, base)));
             }
             merged.awaitAll();
             return merged.takeAll();
@@ -70,11 +70,11 @@ final class ScatteredWrites {
         }
     }
 
-    private static Segment merge(List<Segment> group, FileApi files, Entry base) throws IOException {
+    private static Segment merge(List<Segment> group, StoredBytes stored, Entry base) throws IOException {
         long start = group.get(0).start;
         ByteBuffer content =
                 ByteBuffer.allocate((int) (group.get(group.size() - 1).end() - start));
-        new StoredBytes(files).read(base, start, content);
+        stored.read(base, start, content);
         for (Segment segment : group) segment.copyTo(content, start);
         return new Segment(start, content.array(), content.capacity());
     }

@@ -175,6 +175,13 @@ public final class Namespace implements EntryTree, AutoCloseable {
         return Optional.empty();
     }
 
+    /** Like {@link #find}, for a bucket's entry. It costs no request to an external database. */
+    public Optional<Entry> findBucket(EntryPath bucket) throws IOException {
+        log.awaitCurrent();
+        // A replica's reads are local, and must be validated with the calling thread's transaction.
+        return log.isReplicated() || snapshots.covers(bucket) ? find(bucket) : store.findCached(bucket);
+    }
+
     /**
      * Looks up an entry without blocking, for use on event loops. Returns empty if it is not immediately available;
      * call {@link #find} for a definitive result.

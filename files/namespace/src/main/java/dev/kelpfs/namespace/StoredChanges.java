@@ -48,7 +48,10 @@ final class StoredChanges implements RecoveryChanges {
     @Override
     public Optional<Entry> find(EntryPath path) throws IOException {
         change.held.require(path);
-        return snapshots.covers(path) ? snapshots.find(path) : change.entries.find(path);
+        if (snapshots.covers(path)) return snapshots.find(path);
+        // The lock keeps the entry from changing, so an external database is asked only once.
+        if (!path.isRoot()) change.steps().readAhead(List.of(path));
+        return change.entries.find(path);
     }
 
     @Override

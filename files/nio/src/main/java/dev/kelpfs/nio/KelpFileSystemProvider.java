@@ -200,7 +200,7 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
     }
 
     /**
-     * Moves an entry. The move is atomic, even for a non-empty directory. Across filers or a bucket boundary, only files
+     * Moves an entry. The move is atomic, even for a non-empty directory, unless that is a large one in a versioned bucket. Across filers or a bucket boundary, only files
      * and empty directories can be moved.
      */
     @Override

@@ -6,6 +6,7 @@ import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.ClusterReadiness;
 import dev.kelpfs.client.ClusterVolumeMap;
 import dev.kelpfs.client.KelpClient;
+import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.core.tls.Tls;
@@ -13,6 +14,7 @@ import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.GatewayCredentials;
 import dev.kelpfs.filesystem.RemoteFileTree;
+import dev.kelpfs.filesystem.encryption.KeySource;
 import dev.kelpfs.filesystem.encryption.ObjectKeys;
 import dev.kelpfs.filesystem.kms.KeyManagement;
 import dev.kelpfs.filesystem.local.LocalFileTree;
@@ -96,6 +98,7 @@ import dev.kelpfs.serving.ServerBuilder;
 import dev.kelpfs.serving.ServerEnvironment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -218,6 +221,15 @@ public final class S3Server implements AutoCloseable {
                 keys,
                 server.environment().clock(),
                 server.environment().random()));
+        // Filers must learn of changed keys before any client encrypts through this gateway.
+        if (!config.get(S3Config.ENCRYPTION).equals(KeySource.FILER))
+            server.addComponent(new PeriodicTask(
+                            "recording the key settings",
+                            Thread.ofVirtual().name("kelp-s3-keys").factory(),
+                            server.environment().ticker(),
+                            Duration.ofMinutes(1),
+                            encryption::announceKeys)
+                    .startImmediately());
         Authorizer access = new Authorizer(
                 tree,
                 server.environment().clock(),

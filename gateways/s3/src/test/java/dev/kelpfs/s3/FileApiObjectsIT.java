@@ -9,6 +9,7 @@ import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.core.Md5;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filer.FilerConfig;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.bucket.BucketFiles;
@@ -18,16 +19,21 @@ import dev.kelpfs.fs.BlockPool;
 import dev.kelpfs.fs.EncryptedContentException;
 import dev.kelpfs.fs.OpenFile;
 import dev.kelpfs.fs.WholeFiles;
+import dev.kelpfs.s3.event.EventType;
 import dev.kelpfs.s3.event.ObjectChanges;
+import dev.kelpfs.s3.event.ObjectEvent;
+import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.kms.TransitServer;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
+import dev.kelpfs.wire.kelp.ContentPiece;
 import dev.kelpfs.wire.kelp.EntryModification;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,6 +55,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.ObjectVersion;
+import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
 
 /** Objects that S3 clients and the file API both read and write. */
 @ExtendWith(TestDirectories.class)
@@ -155,6 +162,74 @@ class FileApiObjectsIT {
         assertThat(head.serverSideEncryptionAsString()).isEqualTo(method);
         assertThat(head.ssekmsKeyId()).isEqualTo(keyName);
         assertThat(head.eTag()).contains(HexFormat.of().formatHex(Md5.of(expected)));
+    }
+
+    @Test
+    void anAbandonedFileGetsItsEventAndKmsKey(TestDirectory directory) throws Exception {
+        try (S3Cluster other = S3Cluster.startWithFiler(
+                        directory,
+                        EncryptionIT.ANNA,
+                        config -> config.with(FilerConfig.DRAFT_TIMEOUT, Duration.ofSeconds(2)));
+                S3Client client = EncryptionIT.client(other.gateway(), 1)) {
+            createEncrypted(client, "left", "aws:kms");
+            long start = other.files().latestChange();
+            EntryPath path = path("left/f");
+            other.view()
+                    .modify(
+                            path,
+                            EntryModification.newBuilder()
+                                    .setCreated(blank().getAttributes())
+                                    .setStaysOpen(true)
+                                    .addPieces(ContentPiece.newBuilder()
+                                            .setContent(ByteString.copyFromUtf8("left open"))));
+
+            Await.until(
+                    "the file is finished",
+                    Duration.ofMinutes(1),
+                    () -> "aws:kms"
+                            .equals(client.headObject(
+                                            request -> request.bucket("left").key("f"))
+                                    .serverSideEncryptionAsString()));
+
+            assertThat(client.getObjectAsBytes(request -> request.bucket("left").key("f"))
+                            .asUtf8String())
+                    .isEqualTo("left open");
+            ObjectChanges changes = new ObjectChanges(EntryPath.parse("/buckets"));
+            List<ObjectEvent> events = new ArrayList<>();
+            other.files().readChanges(start, other.files().latestChange(), change -> events.addAll(changes.of(change)));
+            assertThat(events).map(ObjectEvent::type).containsExactly(EventType.PUT);
+        }
+    }
+
+    private static void createEncrypted(S3Client client, String bucket, String method) {
+        client.createBucket(request -> request.bucket(bucket));
+        client.putBucketEncryption(request -> request.bucket(bucket)
+                .serverSideEncryptionConfiguration(setting -> setting.rules(ServerSideEncryptionRule.builder()
+                        .applyServerSideEncryptionByDefault(rule -> rule.sseAlgorithm(method))
+                        .build())));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"AES256", "aws:kms"})
+    void aFilerWithOtherKeysThanTheGatewayWritesNothing(String method, TestDirectory directory) throws Exception {
+        KeySource own = new KeySource(
+                "",
+                "only on the filer",
+                "",
+                KmsSettings.of(Configuration.of(service.settings()), file -> Optional.empty()));
+        try (S3Cluster other = S3Cluster.startWithFiler(
+                        directory, EncryptionIT.ANNA, config -> config.with(FilerConfig.ENCRYPTION, own));
+                S3Client client = EncryptionIT.client(other.gateway(), 1)) {
+            createEncrypted(client, "keys", method);
+            EntryPath path = path("keys/f");
+
+            for (Entry.Builder file : List.of(blank(), blank().setContent(ByteString.copyFromUtf8("content"))))
+                assertThatExceptionOfType(FilerException.class)
+                        .isThrownBy(() -> other.view().create(path, file.build()))
+                        .withMessageContaining("same s3.sse and kms settings")
+                        .returns(true, FilerException::changedNothing);
+            assertThat(other.files().find(path)).isEmpty();
+        }
     }
 
     @Test

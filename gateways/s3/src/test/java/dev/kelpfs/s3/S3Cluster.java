@@ -70,6 +70,12 @@ final class S3Cluster implements AutoCloseable {
                 config -> config.with(FilerConfig.ENCRYPTION, keys));
     }
 
+    /** Starts a cluster whose filer has its own settings. */
+    static S3Cluster startWithFiler(TestDirectory directory, Identities identities, UnaryOperator<FilerConfig> filer)
+            throws IOException {
+        return new S3Cluster(directory, identities, identity(), filer);
+    }
+
     /** Starts another gateway that connects to the filer over the network, as {@code weed s3} does. */
     S3Server startGateway(UnaryOperator<S3Config> settings) throws IOException {
         S3Config config = settings.apply(new S3Config(LOOPBACK, Identities.NONE));

@@ -5,6 +5,7 @@ import dev.kelpfs.entry.ContentAttributes;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NewEntries;
+import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.fs.WholeFiles;
@@ -42,13 +43,22 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         if (EntryMode.isDirectory(source)) tree.requireNewPathsAllowed(call, from, to);
         tree.locks().read().requireTreeUnlocked(from, call.submitted());
         try {
-            moveEntry(from, source, to, isReplaced);
+            // Replacing the target of an interrupted rename would delete the part that has been moved.
+            if (isReplaced && isPartlyMoved(to)) tree.files().rename(from, to, true);
+            else moveEntry(from, source, to, isReplaced);
         } catch (FilerException e) {
             if (e.reason() != FilerException.Reason.CROSS_BUCKET) throw e;
             moveByCopying(call, from, source, to, isReplaced);
         }
         tree.locks().removeBelow(from);
         return Response.of(isReplaced ? REPLACED : CREATED);
+    }
+
+    private boolean isPartlyMoved(EntryPath to) throws IOException {
+        return tree.files()
+                .find(to)
+                .filter(target -> target.containsExtended(WriteAttributes.RENAME))
+                .isPresent();
     }
 
     Response copy(DavCall call) throws IOException {

@@ -135,7 +135,7 @@ final class CopyHandler {
     private InputStream open(Entry source, long bytes) throws NamespaceException, IOException {
         boolean isInline = !source.getContent().isEmpty() && source.getChunksCount() == 0;
         return isInline
-                ? source.getContent().newInput()
+                ? namespace.inlineContent(source).newInput()
                 : namespace.content(source).open(0, bytes);
     }
 

@@ -1,6 +1,5 @@
 package dev.kelpfs.filer.http;
 
-import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.ChunkManifests;
 import dev.kelpfs.chunks.ChunkReader;
 import dev.kelpfs.chunks.EntryContent;
@@ -199,9 +198,9 @@ final class FileReads {
     }
 
     private ContentSource source(EntryPath path, Entry entry) throws IOException {
-        ByteString inline = entry.getContent();
+        boolean isInline = !entry.getContent().isEmpty() && entry.getChunksCount() == 0;
         long bytes = EntryContent.size(entry);
-        if (!inline.isEmpty() && entry.getChunksCount() == 0) return new InMemoryContent(inline.toByteArray());
+
         if (RemoteFiles.isRemoteOnly(entry)) {
             return StoredContent.of(
                     (offset, length) -> remote.open(path, entry, offset, length),
@@ -209,6 +208,8 @@ final class FileReads {
         }
         ContentSource streamed;
         try {
+            if (isInline)
+                return new InMemoryContent(namespace.inlineContent(entry).toByteArray());
             streamed = StoredContent.of(namespace.content(entry), bytes);
         } catch (NamespaceException e) {
             throw FilerErrors.of(e);

@@ -248,8 +248,8 @@ final class FileWrites {
         ByteString inlineContent = inline.get().getContent();
         return files.write(
                 path,
-                inlineContent.newInput(),
-                options.appending().writeSpec(file.mime(), inlineContent.size()),
+                namespace.inlineContent(inline.get()).newInput(),
+                options.appending().writeSpec(file.mime(), inlineContent.size()).within(inline.get()),
                 moved -> moved,
                 moved -> {
                     EntryEdit edit = current -> edits.withPartialWrite(

@@ -272,6 +272,23 @@ final class BucketChanges implements Changes {
         return true;
     }
 
+    /** Returns the object at a path in a versioned bucket, even if a directory hides it. */
+    Optional<Entry> findObject(EntryPath path) throws IOException {
+        Optional<Entry> object = view(path).object(path);
+        object.ifPresent(file -> found.add(path, file));
+        return object;
+    }
+
+    /** Moves an object that {@link #findObject} has returned, and leaves the directories at both paths as they are. */
+    void moveObject(EntryPath from, EntryPath to, Entry renamed, WriteOptions options) throws IOException {
+        DeleteOptions deleting = DeleteOptions.DEFAULT.from(options.origin());
+        FileChange target = change(to, view(to));
+        // Otherwise the new file would count as a change to the old one.
+        if (findObject(to).isPresent()) target.delete(deleting);
+        target.write(renamed, options, true, Draft.NONE);
+        change(from, view(from)).delete(deleting.keepingData());
+    }
+
     private void deleteFile(EntryPath path, ObjectView view, DeleteOptions options) throws IOException {
         FileChange change = change(path, view);
         // A file that only exists within this transaction is how a client asks for data to be deleted.
@@ -343,10 +360,13 @@ final class BucketChanges implements Changes {
         pending.clear();
     }
 
+    /** Returns whether a change comes from a remote client that waits only for the usual request timeout. */
+    static boolean isHurried(Origin origin) {
+        return origin.client().filter(client -> !client.id().getIsPatient()).isPresent();
+    }
+
     private void prepareCopies() throws NamespaceException, IOException {
-        boolean isHurried =
-                origin.client().filter(client -> !client.id().getIsPatient()).isPresent();
-        if (isHurried && copies.orderedBytes() > BucketFiles.MAX_HURRIED_BYTES) throw NamespaceException.slow();
+        if (isHurried(origin) && copies.orderedBytes() > BucketFiles.MAX_HURRIED_BYTES) throw NamespaceException.slow();
         if (mayAbort) throw new Unprepared(List.of());
         copies.makeOrdered();
     }

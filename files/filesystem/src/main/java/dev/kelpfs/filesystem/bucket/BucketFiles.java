@@ -113,12 +113,17 @@ public final class BucketFiles implements EntryTree {
 
     BucketRules rules(EntryPath path) throws IOException {
         Optional<EntryPath> bucket = parts.buckets.of(path).map(parts.buckets.directory()::child);
-        return bucket.isEmpty() ? BucketRules.NONE : rulesOfBucket(bucket.get(), namespace.find(bucket.get()));
+        return bucket.isEmpty() ? BucketRules.NONE : rulesOfBucket(bucket.get(), namespace.findBucket(bucket.get()));
     }
 
     BucketRules rulesOfBucket(EntryPath bucket, Optional<Entry> settings) {
         if (bucket.name().startsWith(".")) return BucketRules.NONE;
         return new BucketRules(bucket, settings.filter(EntryMode::isDirectory).orElse(Entry.getDefaultInstance()));
+    }
+
+    /** Returns the view at a path, for reads without locks. */
+    ObjectView view(EntryPath path) throws IOException {
+        return new ObjectView(lookup, versions, rules(path));
     }
 
     /** Returns whether a path is a bucket or a directory above all buckets. */
@@ -128,29 +133,29 @@ public final class BucketFiles implements EntryTree {
 
     @Override
     public Optional<Entry> find(EntryPath path) throws IOException {
-        if (parts.buckets.of(path).isEmpty()) return namespace.find(path);
-        return parts.log.current(() -> new ObjectView(lookup, versions, rules(path)).find(path));
+        if (parts.buckets.of(path).isEmpty()) return namespace.find(path).map(EntryContent::withSseTypes);
+        return parts.log.current(() -> view(path).find(path));
     }
 
     @Override
     public Optional<Entry> findNow(EntryPath path) throws IOException {
         Optional<EntryPath> bucket = parts.buckets.of(path).map(parts.buckets.directory()::child);
-        if (bucket.isEmpty()) return namespace.findNow(path);
+        if (bucket.isEmpty()) return namespace.findNow(path).map(EntryContent::withSseTypes);
         Optional<Entry> settings = namespace.findNow(bucket.get());
         BucketRules rules = rulesOfBucket(bucket.get(), settings);
         if (settings.isEmpty() || rules.isVersioned() || rules.hides(path)) return Optional.empty();
-        return namespace.findNow(path).map(ObjectView::withoutDraft);
+        return namespace.findNow(path).map(ObjectView::showUnversioned);
     }
 
     @Override
     public void list(EntryPath directory, NameRange range, EntryVisitor visitor) throws IOException {
         if (!directory.isBelow(parts.buckets.directory())) {
-            namespace.list(directory, range, visitor);
+            namespace.list(directory, range, entry -> visitor.visit(EntryContent.withSseTypes(entry)));
             return;
         }
         parts.log.current(() -> {
             boolean isBucket = directory.isIn(parts.buckets.directory());
-            BucketRules rules = isBucket ? rulesOfBucket(directory, namespace.find(directory)) : rules(directory);
+            BucketRules rules = isBucket ? rulesOfBucket(directory, namespace.findBucket(directory)) : rules(directory);
             new ObjectView(lookup, versions, rules).list(directory, range, visitor);
             return directory;
         });
@@ -289,12 +294,9 @@ public final class BucketFiles implements EntryTree {
             } catch (Governed e) {
                 // Versioning has just been enabled.
             }
-            return run(List.of(from, to), changes -> {
-                changes.actFor(options.origin());
-                Entry moved = new VersionedMove(changes, options, parts.clock.instant()).run(from, to);
-                return Optional.of(FileEvents.of(from, Optional.of(moved), Optional.empty()))
-                        .filter(_ -> !from.equals(to));
-            });
+            Entry moved = new VersionedMove(this, from, to, options).run();
+            return Optional.of(FileEvents.of(from, Optional.of(moved), Optional.empty()))
+                    .filter(_ -> !from.equals(to));
         });
     }
 
@@ -324,12 +326,12 @@ public final class BucketFiles implements EntryTree {
     }
 
     @FunctionalInterface
-    private interface Body<T> {
+    interface Body<T> {
         T run(BucketChanges changes) throws NamespaceException, IOException;
     }
 
     /** Runs a transaction, and between its attempts the slow work that it needs. */
-    private <T> T run(Collection<EntryPath> paths, Body<T> body) throws NamespaceException, IOException {
+    <T> T run(Collection<EntryPath> paths, Body<T> body) throws NamespaceException, IOException {
         ContentCopies copies = new ContentCopies(parts);
         try {
             for (int aborts = 0; ; aborts++) {
@@ -417,6 +419,11 @@ public final class BucketFiles implements EntryTree {
     public void requireRoom(EntryPath path, long bytes) throws NamespaceException, IOException {
         BucketRules rules = knownRules(path);
         rules.requireWritable(path);
+        try {
+            if (rules.encrypts()) parts.keys.requireGatewaySettings(ObjectKeys.bucketDefault(rules.settings()));
+        } catch (ObjectException e) {
+            throw rejection(e);
+        }
         if (rules.settings().getQuota() <= 0 || bytes <= 0) return;
         long replaced = find(path).map(BucketUsage::size).orElse(0L);
         try {
@@ -431,8 +438,18 @@ public final class BucketFiles implements EntryTree {
     /** Returns the keys that decrypt a range of a file, for a {@link DecryptingStream}. */
     public List<KeyRange> keys(Entry file, long offset, long length) throws NamespaceException, IOException {
         try {
+            if (EntryContent.isEncryptedInline(file)) return parts.keys.inlineRanges(file);
             List<FileChunk> chunks = parts.manifests.resolve(file.getChunksList(), offset, offset + length);
             return parts.keys.ranges(chunks, offset, offset + length, _ -> file);
+        } catch (ObjectException e) {
+            throw rejection(e);
+        }
+    }
+
+    /** Returns a file's inline content, decrypted if necessary. */
+    public ByteString inlineContent(Entry file) throws NamespaceException, IOException {
+        try {
+            return parts.keys.inlineContent(file);
         } catch (ObjectException e) {
             throw rejection(e);
         }

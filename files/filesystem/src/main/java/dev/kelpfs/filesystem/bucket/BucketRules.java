@@ -6,10 +6,12 @@ import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.filesystem.encryption.EncryptionAttributes;
 import dev.kelpfs.filesystem.encryption.ObjectKeys;
 import dev.kelpfs.filesystem.object.KeyLocation;
+import dev.kelpfs.filesystem.object.VersionFolder;
 import dev.kelpfs.filesystem.object.Versioning;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.wire.filer.Entry;
+import java.util.Optional;
 
 /**
  * The rules that apply below one bucket. Immutable.
@@ -44,13 +46,24 @@ record BucketRules(EntryPath bucket, Entry settings) {
     static boolean governs(Entry entry) {
         return WriteAttributes.isDraft(entry)
                 || EntryContent.isEncryptedByGateway(entry)
-                || entry.containsExtended(EncryptionAttributes.SERVER_KEY)
+                || !ObjectKeys.isPlain(entry)
                 || entry.containsExtended(EncryptionAttributes.KEY_NAME);
     }
 
     KeyLocation location(EntryPath path) {
         return new KeyLocation(
                 bucket, path.toString().substring(bucket.toString().length() + 1));
+    }
+
+    /** Returns the path of the object whose directory of versions holds a stored entry, if one does. */
+    Optional<EntryPath> objectOfVersion(EntryPath stored) {
+        String folder = stored.parent().name();
+        int length = folder.length() - VersionFolder.SUFFIX.length();
+        boolean isVersion = isVersioned()
+                && length > 0
+                && folder.endsWith(VersionFolder.SUFFIX)
+                && !stored.parent().equals(bucket);
+        return isVersion ? Optional.of(stored.parent().parent().child(folder.substring(0, length))) : Optional.empty();
     }
 
     private boolean isReserved(EntryPath path) {

@@ -2,6 +2,7 @@ package dev.kelpfs.filesystem.bucket;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.DecryptingStream;
+import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.chunks.VisibleChunks;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
@@ -44,7 +45,7 @@ final class ContentCopies {
     /**
      * What to copy.
      *
-     * @param file only the content, size, media type and TTL
+     * @param file only the content, size, media type and TTL, and the attributes with the key of inline content
      * @param encryption the algorithm is empty for none
      * @param isDraft whether the copy will be changed in part, so that its chunks get keys of their own
      */
@@ -57,6 +58,7 @@ final class ContentCopies {
             Entry content = Entry.newBuilder()
                     .addAllChunks(file.getChunksList())
                     .setContent(file.getContent())
+                    .putAllExtended(EntryContent.isEncryptedInline(file) ? file.getExtendedMap() : Map.of())
                     .setAttributes(attributes)
                     .build();
             return new Order(path, content, encryption, isDraft);
@@ -74,6 +76,11 @@ final class ContentCopies {
 
     ContentCopies(BucketFiles.Parts parts) {
         this.parts = parts;
+    }
+
+    /** Rejects an encryption whose result the S3 gateways could not read, before even a draft is stored. */
+    void requireKeys(EncryptionConfiguration encryption) throws IOException {
+        parts.keys().requireGatewaySettings(encryption);
     }
 
     /** Starts another attempt of the transaction. */
@@ -102,10 +109,17 @@ final class ContentCopies {
                 .sum();
     }
 
-    /** Returns a copy that has been made, for the transaction to store. */
-    Stored take(Order order) {
+    /** Replaces a file's content with a copy that has been made, for the transaction to store. */
+    void takeInto(Order order, Entry.Builder file) {
         used.add(order);
-        return Objects.requireNonNull(made.get(order));
+        Stored copy = Objects.requireNonNull(made.get(order));
+        file.clearContent()
+                .clearChunks()
+                .addAllChunks(copy.written().chunks())
+                .putAllExtended(copy.attributes())
+                .getAttributesBuilder()
+                .setFileSize(copy.written().bytes())
+                .setMd5(copy.written().md5());
     }
 
     void makeOrdered() throws IOException {
@@ -124,13 +138,18 @@ final class ContentCopies {
     private Stored copy(Order order, Function<FileChunk, Entry> objects) throws IOException {
         List<FileChunk> chunks = parts.manifests().resolve(order.file.getChunksList(), 0, Long.MAX_VALUE);
         List<KeyRange> keys = parts.keys().ranges(chunks, 0, order.bytes(), objects);
-        RangeSource source = (from, count) -> order.file.getContent().isEmpty()
+        ByteString inline = parts.keys().inlineContent(order.file);
+        RangeSource source = (from, count) -> inline.isEmpty()
                 ? new DecryptingStream(parts.reader().open(chunks, from, count), keys, from)
-                : order.file.getContent().newInput();
+                : inline.newInput();
         boolean encrypts = !order.encryption.getSseAlgorithm().isEmpty();
         if (!encrypts || order.isDraft)
             return copyRuns(
-                    order, runs(chunks), source, encrypts ? parts.writer().encrypting() : parts.writer());
+                    order,
+                    inline.isEmpty() ? runs(chunks) : List.of(new Run(0, inline.size())),
+                    source,
+                    encrypts ? parts.writer().encrypting() : parts.writer());
+        parts.keys().requireGatewaySettings(order.encryption);
         String bucket = parts.buckets().of(order.path).orElse("");
         ContentEncryption encryption = parts.keys().forObject(order.encryption, bucket, EncryptionContext.NONE);
         try (InputStream content = source.open(0, order.bytes())) {

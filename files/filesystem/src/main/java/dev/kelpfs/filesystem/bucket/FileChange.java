@@ -160,7 +160,7 @@ final class FileChange {
         boolean finishes = !draft.staysOpen() && old().filter(draft::continues).isPresent();
         if (deletion.isEmpty()
                 && !finishes
-                && old().filter(before -> FoundFiles.isSameContent(before, file))
+                && old().filter(before -> FoundFiles.isSameContent(EntryContent.withSseTypes(before), file))
                         .isPresent()) {
             plan = Plan.ATTRIBUTES;
             return;
@@ -211,15 +211,21 @@ final class FileChange {
                     .setAttributes(file.getAttributes().toBuilder().clearTtlSec())
                     .build());
         }
+        // The attributes of an old key do not apply to new inline content.
+        if (!file.getContent().isEmpty() && !found.hasInlineContent(file.getContent()))
+            sent = sent.map(
+                    entry -> ContentAttributes.withoutVersion(entry.toBuilder()).build());
         Function<FileChunk, Entry> objects = chunk -> found.objectOf(chunk).orElse(file);
         Optional<Entry> encrypted = file.getChunksList().stream()
                 .filter(chunk -> chunk.getSseType() != SSEType.NONE)
                 .findFirst()
-                .map(objects);
-        if (EntryContent.needsCustomerKey(file))
+                .map(objects)
+                .or(() -> sent.filter(EntryContent::isEncryptedInline));
+        if (EntryContent.needsCustomerKey(sent.orElseThrow()))
             throw new NamespaceException(Reason.NOT_PERMITTED, path + " is " + EncryptedContentException.REASON);
         if (EntryMode.isRegular(file)) encryption = encryption(file, encrypted);
         boolean encrypts = !encryption.getSseAlgorithm().isEmpty();
+        if (encrypts && draft.staysOpen()) copies.requireKeys(encryption);
         if (!sharesData && encrypted.isEmpty() && (!encrypts || draft.staysOpen())) return;
         copy = Optional.of(ContentCopies.Order.of(path, sent.orElseThrow(), encryption, draft.staysOpen()));
         copies.order(copy.get(), objects);
@@ -293,6 +299,8 @@ final class FileChange {
         before.getExtendedMap().forEach((name, value) -> {
             if (ContentAttributes.belongsToVersion(name)) changed.putExtended(name, value);
         });
+        // The view may have added types to the chunks.
+        changed.clearChunks().addAllChunks(before.getChunksList());
         changed.getAttributesBuilder().setMd5(before.getAttributes().getMd5());
         if (draft.continues(before)) draftId = draft.continued();
         if (!rules.isVersioned()) {
@@ -309,14 +317,7 @@ final class FileChange {
     private Entry newContent(ContentCopies copies, RandomGenerator random) {
         Entry.Builder file =
                 ContentAttributes.withoutVersion(sent.orElseThrow().toBuilder()).clearRemoteEntry();
-        copy.map(copies::take)
-                .ifPresent(made -> file.clearContent()
-                        .clearChunks()
-                        .addAllChunks(made.written().chunks())
-                        .putAllExtended(made.attributes())
-                        .getAttributesBuilder()
-                        .setFileSize(made.written().bytes())
-                        .setMd5(made.written().md5()));
+        copy.ifPresent(order -> copies.takeInto(order, file));
         ByteString id = ByteString.copyFromUtf8(HexFormat.of().toHexDigits(random.nextLong()));
         file.putExtended(WriteAttributes.ID, id);
         if (draft.staysOpen()) {

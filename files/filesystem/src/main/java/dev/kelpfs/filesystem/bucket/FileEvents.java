@@ -1,10 +1,11 @@
 package dev.kelpfs.filesystem.bucket;
 
+import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.DeletedDirectory;
 import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.encryption.ObjectKeys;
 import dev.kelpfs.filesystem.object.StoredObject;
-import dev.kelpfs.filesystem.object.VersionFolder;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.EventNotification;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
@@ -26,7 +27,8 @@ public final class FileEvents {
     }
 
     /** Returns the event to send in place of a stored one, if any. */
-    public Optional<SubscribeMetadataResponse> translate(SubscribeMetadataResponse event) throws IOException {
+    public Optional<SubscribeMetadataResponse> translate(SubscribeMetadataResponse stored) throws IOException {
+        SubscribeMetadataResponse event = withSseTypes(stored);
         EventNotification change = event.getEventNotification();
         Entry entry = change.hasOldEntry() ? change.getOldEntry() : change.getNewEntry();
         String buckets = files.parts().buckets().directory().toString();
@@ -45,12 +47,7 @@ public final class FileEvents {
                 && !(change.getNewParentPath().equals(event.getDirectory())
                         && change.getNewEntry().getName().equals(entry.getName()));
         if (!rules.isVersioned() || isMove) return rules.hides(path) ? Optional.empty() : Optional.of(event);
-        String folder = path.parent().name();
-        int length = folder.length() - VersionFolder.SUFFIX.length();
-        boolean isVersion = length > 0
-                && folder.endsWith(VersionFolder.SUFFIX)
-                && !path.parent().equals(rules.bucket());
-        EntryPath file = isVersion ? path.parent().parent().child(folder.substring(0, length)) : path;
+        EntryPath file = rules.objectOfVersion(path).orElse(path);
         if (rules.hides(file)) return Optional.empty();
         Optional<Entry> now = files.find(file);
         boolean existed = change.hasOldEntry()
@@ -60,6 +57,15 @@ public final class FileEvents {
         last = Map.entry(file, now);
         SubscribeMetadataResponse translated = of(file, existed ? Optional.of(entry) : Optional.empty(), now);
         return Optional.of(translated.toBuilder().setTsNs(event.getTsNs()).build());
+    }
+
+    /** Subscribers may read a file from the entry in its event. */
+    private static SubscribeMetadataResponse withSseTypes(SubscribeMetadataResponse event) {
+        Entry file = event.getEventNotification().getNewEntry();
+        if (ObjectKeys.isPlain(file)) return event;
+        SubscribeMetadataResponse.Builder typed = event.toBuilder();
+        typed.getEventNotificationBuilder().setNewEntry(EntryContent.withSseTypes(file));
+        return typed.build();
     }
 
     /** Builds the event for a change to one file, without a time. */

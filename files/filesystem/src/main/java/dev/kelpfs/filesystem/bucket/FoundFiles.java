@@ -1,5 +1,6 @@
 package dev.kelpfs.filesystem.bucket;
 
+import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.ChunkManifests;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.ChunkIds;
@@ -122,6 +123,10 @@ final class FoundFiles {
             if (isMoved || takesData) return Optional.of(other.getKey());
         }
         return Optional.empty();
+    }
+
+    boolean hasInlineContent(ByteString content) {
+        return files.values().stream().anyMatch(file -> file.getContent().equals(content));
     }
 
     boolean hasTtl(int seconds) {

@@ -151,7 +151,8 @@ public record Modifications(BucketFiles namespace, ManifestWriter manifestWriter
 
     /** Returns the same content as plain chunks if that is necessary. It needs volume servers, so no lock may be held. */
     private Optional<List<FileChunk>> rearranged(
-            EntryPath path, Entry file, EntryModification request, Ttl ttl, List<FileChunk> stored) throws IOException {
+            EntryPath path, Entry file, EntryModification request, Ttl ttl, List<FileChunk> stored)
+            throws NamespaceException, IOException {
         if (!needsRearranging(file, request)) return Optional.empty();
         List<FileChunk> plain = new ArrayList<>();
         for (FileChunk chunk : file.getChunksList())
@@ -161,7 +162,9 @@ public record Modifications(BucketFiles namespace, ManifestWriter manifestWriter
                     path,
                     file,
                     ttl,
-                    ContentPiece.newBuilder().setContent(file.getContent()).build(),
+                    ContentPiece.newBuilder()
+                            .setContent(namespace.inlineContent(file))
+                            .build(),
                     stored));
         return Optional.of(plain);
     }

@@ -1,6 +1,7 @@
 package dev.kelpfs.filesystem.bucket;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.DeletedDirectory;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
@@ -29,8 +30,13 @@ record ObjectView(EntryLookup entries, ObjectVersions versions, BucketRules rule
     }
 
     private Optional<Entry> show(EntryPath path, Optional<Entry> stored) throws IOException {
-        if (!rules.isVersioned()) return stored.map(ObjectView::withoutDraft);
+        if (!rules.isVersioned()) return stored.map(ObjectView::showUnversioned);
         if (stored.filter(ObjectView::isLiveDirectory).isPresent()) return stored.map(ObjectView::withoutObject);
+        return object(path);
+    }
+
+    /** Returns the object at a path in a versioned bucket, even if a directory hides it. */
+    Optional<Entry> object(EntryPath path) throws IOException {
         return latest(rules.location(path)).map(version -> show(path, version));
     }
 
@@ -42,7 +48,7 @@ record ObjectView(EntryLookup entries, ObjectVersions versions, BucketRules rule
     private Entry show(EntryPath path, StoredObject version) {
         // A null version can live in the entry of a deleted directory.
         Entry entry = EntryMode.isDirectory(version.entry()) ? Directories.asFile(version.entry()) : version.entry();
-        Entry.Builder file = entry.toBuilder()
+        Entry.Builder file = EntryContent.withSseTypes(entry).toBuilder()
                 .setName(path.name())
                 .removeExtended(WriteAttributes.DRAFT)
                 .removeExtended(VersionFolder.NONCURRENT_SINCE);
@@ -59,10 +65,10 @@ record ObjectView(EntryLookup entries, ObjectVersions versions, BucketRules rule
         return EntryMode.isDirectory(stored) && !DeletedDirectory.isDeleted(stored);
     }
 
-    static Entry withoutDraft(Entry stored) {
+    static Entry showUnversioned(Entry stored) {
         return WriteAttributes.isDraft(stored)
                 ? stored.toBuilder().removeExtended(WriteAttributes.DRAFT).build()
-                : stored;
+                : EntryContent.withSseTypes(stored);
     }
 
     /** Hides the content of an object with the directory's name, which may be a noncurrent version. */
@@ -125,7 +131,7 @@ record ObjectView(EntryLookup entries, ObjectVersions versions, BucketRules rule
                 includesLast = false;
             }
             boolean isCandidate = rules.isVersioned() || name.equals(KeyLocation.UPLOADS);
-            if (!isCandidate) return visitor.visit(withoutDraft(stored.orElseThrow()));
+            if (!isCandidate) return visitor.visit(showUnversioned(stored.orElseThrow()));
             EntryPath path = directory.child(name);
             Optional<Entry> file = rules.hides(path) ? Optional.empty() : show(path, stored);
             return file.isEmpty() || visitor.visit(file.get());

@@ -1,9 +1,14 @@
 package dev.kelpfs.filesystem.bucket;
 
+import com.google.protobuf.ByteString;
+import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.filesystem.object.FolderEntry;
+import dev.kelpfs.filesystem.quota.BucketUsage;
+import dev.kelpfs.fs.EncryptedContentException;
 import dev.kelpfs.namespace.DeleteOptions;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
@@ -13,96 +18,230 @@ import dev.kelpfs.namespace.WriteOptions;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * A rename in a versioned bucket. As with S3's copy and delete, each file gets a new version under its new name and a delete marker under the old one, but all in one commit.
+ * A rename in a versioned bucket. As with S3's copy and delete, each file gets a new version under its new name and a delete marker under the old one, but both in one commit. A directory that is too large for one commit moves in batches. Until the last one its target names the source, so that repeating an interrupted rename completes it. Not thread-safe.
+ *
+ * <p>Source: docs/design/buckets.md, Renames.
  */
 final class VersionedMove {
-    /** Bounds the size of the commit. Clients copy larger directories themselves, as they do between buckets. */
-    private static final int MAX_ENTRIES = 4000;
+    private static final int MAX_BATCH_ENTRIES = 1000;
+    /** A commit holds each entry about five times, in rows and events, and must fit into the replicated log. */
+    private static final int MAX_BATCH_BYTES = 768 << 10;
+    /** How often the source is walked, since other clients may add to the part that has been moved. */
+    private static final int MAX_PASSES = 5;
 
-    private final BucketChanges changes;
+    private final BucketFiles files;
+    private final EntryPath from;
+    private final EntryPath to;
     private final RenameOptions options;
     private final Instant now;
-    private final Map<EntryPath, Entry> moved = new LinkedHashMap<>();
 
-    VersionedMove(BucketChanges changes, RenameOptions options, Instant now) {
-        this.changes = changes;
+    /**
+     * The state after a batch.
+     *
+     * @param next where the next batch starts; empty if the rename is complete
+     */
+    private record Progress(Entry source, Optional<EntryPath> next) {}
+
+    VersionedMove(BucketFiles files, EntryPath from, EntryPath to, RenameOptions options) {
+        this.files = files;
+        this.from = from;
+        this.to = to;
         this.options = options;
-        this.now = now;
+        this.now = files.parts().clock().instant();
     }
 
     /**
      * Renames an entry within its bucket.
      *
      * @return the entry as it was
+     * @throws IOException also for a rejection after part of a directory has been moved
      */
-    Entry run(EntryPath from, EntryPath to) throws NamespaceException, IOException {
+    Entry run() throws NamespaceException, IOException {
         if (to.isBelow(from))
             throw new NamespaceException(Reason.INVALID, "cannot move " + from + " into itself (" + to + ")");
-        Entry source = changes.find(from).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, from));
-        if (from.equals(to)) return source;
-        if (!options.createsParents()) changes.requireParents(to, Parents.REQUIRED);
-        requireReplaceable(source, to);
-        collect(from, source);
-        WriteOptions writing = WriteOptions.DEFAULT.complete().from(options.origin());
-        // Directories first, so that the files are applied together and their copies are ordered at once.
-        for (boolean directories : List.of(true, false)) {
-            for (Map.Entry<EntryPath, Entry> each : moved.entrySet()) {
-                if (EntryMode.isDirectory(each.getValue()) != directories) continue;
-                changes.create(each.getKey().moved(from, to), renamed(each.getValue()), writing);
-                if (!directories)
-                    changes.delete(
-                            each.getKey(), DeleteOptions.DEFAULT.keepingData().from(options.origin()));
+        Progress progress = files.run(List.of(from, to), changes -> new Batch(changes, from).moveAll());
+        if (progress.next.isEmpty()) return progress.source;
+        if (BucketChanges.isHurried(options.origin())) throw NamespaceException.slow();
+        files.requireRoom(to, retainedBytes(from));
+        progress = moveBatch(from);
+        try {
+            for (int passes = 1; progress.next.isPresent(); progress = moveBatch(progress.next.get())) {
+                if (progress.next.get().equals(from) && ++passes > MAX_PASSES)
+                    throw new NamespaceException(Reason.BUSY, "other clients keep writing to " + from);
+            }
+            return progress.source;
+        } catch (NamespaceException e) {
+            throw new IOException(
+                    "only part of " + from + " was moved to " + to + " (" + e.getMessage()
+                            + "); repeat the rename to move the rest",
+                    e);
+        }
+    }
+
+    private Progress moveBatch(EntryPath start) throws NamespaceException, IOException {
+        return files.run(List.of(from, to), changes -> new Batch(changes, start).movePart());
+    }
+
+    /** Returns by how much moving a tree grows the bucket. Rejects a tree with a file that cannot be moved. */
+    private long retainedBytes(EntryPath directory) throws NamespaceException, IOException {
+        ObjectView view = files.view(directory);
+        long bytes = 0;
+        for (List<Entry> page = view.children(directory, NameRange.ALL, MAX_BATCH_ENTRIES);
+                !page.isEmpty();
+                page = view.children(directory, NameRange.after(page.getLast().getName()), MAX_BATCH_ENTRIES)) {
+            for (Entry child : page) {
+                EntryPath path = directory.child(child.getName());
+                boolean isDirectory = EntryMode.isDirectory(child);
+                if (isDirectory) bytes += retainedBytes(path);
+                Entry file = isDirectory ? view.object(path).orElse(Entry.getDefaultInstance()) : child;
+                if (EntryContent.needsCustomerKey(file))
+                    throw new NamespaceException(
+                            Reason.NOT_PERMITTED, path + " is " + EncryptedContentException.REASON);
+                if (WriteAttributes.isRetained(file)) bytes += BucketUsage.size(file);
             }
         }
-        changes.delete(from, DeleteOptions.DEFAULT.recursively().from(options.origin()), false);
-        return source;
+        return bytes;
     }
 
-    private void requireReplaceable(Entry source, EntryPath to) throws NamespaceException, IOException {
-        Optional<Entry> target = changes.find(to);
-        options.target().check(target);
-        if (target.isEmpty()) return;
-        if (!options.replaces()) throw new NamespaceException(Reason.ALREADY_EXISTS, to);
-        boolean isDirectory = EntryMode.isDirectory(target.get());
-        if (isDirectory != EntryMode.isDirectory(source))
-            throw new NamespaceException(isDirectory ? Reason.IS_DIRECTORY : Reason.IS_FILE, to);
-        if (isDirectory && !changes.inside(to).children(to, NameRange.ALL, 1).isEmpty())
-            throw new NamespaceException(Reason.NOT_EMPTY, to);
-        // Otherwise the new file would count as a change to the old one.
-        if (!isDirectory) changes.delete(to, DeleteOptions.DEFAULT.from(options.origin()));
-    }
+    /** One attempt of one commit. It takes the entries in depth-first order. */
+    private final class Batch {
+        private final BucketChanges changes;
+        private final EntryPath start;
+        /** Parents precede their children. */
+        private final Map<EntryPath, Entry> directories = new LinkedHashMap<>();
 
-    private void collect(EntryPath path, Entry entry) throws NamespaceException, IOException {
-        moved.put(path, entry);
-        if (moved.size() > MAX_ENTRIES)
-            throw new NamespaceException(
-                    Reason.CROSS_BUCKET,
-                    "a versioned bucket renames at most " + MAX_ENTRIES
-                            + " entries at once; copy the directory instead");
-        if (!EntryMode.isDirectory(entry)) return;
-        for (Entry child : changes.inside(path).children(path, NameRange.ALL, MAX_ENTRIES)) {
-            EntryPath below = path.child(child.getName());
-            ObjectView view = changes.view(below);
-            if (EntryMode.isDirectory(child)
-                    && view.latest(view.rules().location(below)).isPresent())
-                throw new NamespaceException(
-                        Reason.NOT_PERMITTED,
-                        below + " is both an object and a directory; move the object through S3 first");
-            collect(below, changes.find(below).orElse(child));
+        private final Map<EntryPath, Entry> objects = new LinkedHashMap<>();
+        /** The directories whose last entry is in this batch. Children precede their parents. */
+        private final List<EntryPath> walked = new ArrayList<>();
+
+        private int entries;
+        private long bytes;
+
+        Batch(BucketChanges changes, EntryPath start) {
+            this.changes = changes;
+            this.start = start;
         }
+
+        /** Moves everything, or nothing if that does not fit. */
+        Progress moveAll() throws NamespaceException, IOException {
+            Entry source = source();
+            if (from.equals(to)) return new Progress(source, Optional.empty());
+            requireTarget(source);
+            if (collect(from, source).isPresent()) return new Progress(source, Optional.of(from));
+            changes.actFor(options.origin());
+            move();
+            return new Progress(source, Optional.empty());
+        }
+
+        Progress movePart() throws NamespaceException, IOException {
+            Entry source = source();
+            requireTarget(source);
+            Optional<EntryPath> next = collect(from, source);
+            if (move()) {
+                // The client's receipt belongs to the last commit only.
+                changes.actFor(options.origin());
+                return new Progress(source, Optional.empty());
+            }
+            Entry target = renamed(source).toBuilder()
+                    .putExtended(WriteAttributes.RENAME, identity(source))
+                    .build();
+            changes.create(to, target, writing());
+            return new Progress(source, Optional.of(next.orElse(from)));
+        }
+
+        private Entry source() throws NamespaceException, IOException {
+            return changes.find(from).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, from));
+        }
+
+        private void requireTarget(Entry source) throws NamespaceException, IOException {
+            if (!options.createsParents()) changes.requireParents(to, Parents.REQUIRED);
+            Optional<Entry> target = changes.find(to);
+            if (target.map(entry -> entry.getExtendedMap().get(WriteAttributes.RENAME))
+                    .equals(Optional.of(identity(source)))) return;
+            options.target().check(target);
+            if (target.isEmpty()) return;
+            if (!options.replaces()) throw new NamespaceException(Reason.ALREADY_EXISTS, to);
+            boolean isDirectory = EntryMode.isDirectory(target.get());
+            if (isDirectory != EntryMode.isDirectory(source))
+                throw new NamespaceException(isDirectory ? Reason.IS_DIRECTORY : Reason.IS_FILE, to);
+            if (isDirectory && !isEmpty(to)) throw new NamespaceException(Reason.NOT_EMPTY, to);
+        }
+
+        private boolean isEmpty(EntryPath directory) throws IOException {
+            return changes.inside(directory)
+                    .children(directory, NameRange.ALL, 1)
+                    .isEmpty();
+        }
+
+        /** Adds a tree to the batch, and returns the first path that does not fit. */
+        private Optional<EntryPath> collect(EntryPath path, Entry entry) throws IOException {
+            boolean isDirectory = EntryMode.isDirectory(entry);
+            // An object with the name of the renamed directory itself stays, as it does when the directory is removed.
+            Optional<Entry> object = isDirectory && path.equals(from) ? Optional.empty() : changes.findObject(path);
+            // The way to the start does not count, so that every batch makes progress.
+            if (!start.isWithin(path)) {
+                bytes += object.orElse(entry).getSerializedSize()
+                        + path.toString().length()
+                        + to.toString().length();
+                if (++entries > MAX_BATCH_ENTRIES || bytes > MAX_BATCH_BYTES) return Optional.of(path);
+            }
+            object.ifPresent(file -> objects.put(path, file));
+            if (!isDirectory) return Optional.empty();
+            directories.put(path, entry);
+            NameRange range = start.isBelow(path) ? new NameRange(childTowardStart(path), true, "") : NameRange.ALL;
+            // With the child that leads to the start and one more than fits, a full page always ends the batch.
+            for (Entry child : changes.inside(path).children(path, range, MAX_BATCH_ENTRIES - entries + 2)) {
+                Optional<EntryPath> next = collect(path.child(child.getName()), child);
+                if (next.isPresent()) return next;
+            }
+            walked.add(path);
+            return Optional.empty();
+        }
+
+        private String childTowardStart(EntryPath directory) {
+            EntryPath child = start;
+            while (!child.isIn(directory)) child = child.parent();
+            return child.name();
+        }
+
+        /** Applies the batch, and returns whether nothing is left of the source. */
+        private boolean move() throws NamespaceException, IOException {
+            // Directories first, so that the files are applied together and their copies are ordered at once.
+            for (Map.Entry<EntryPath, Entry> each : directories.entrySet())
+                changes.create(each.getKey().moved(from, to), renamed(each.getValue()), writing());
+            for (Map.Entry<EntryPath, Entry> each : objects.entrySet())
+                changes.moveObject(each.getKey(), each.getKey().moved(from, to), renamed(each.getValue()), writing());
+            changes.flush();
+            for (EntryPath directory : walked) {
+                if (isEmpty(directory)) changes.delete(directory, DeleteOptions.DEFAULT.from(options.origin()), false);
+            }
+            return directories.isEmpty()
+                    || changes.find(from).filter(EntryMode::isDirectory).isEmpty();
+        }
+    }
+
+    private WriteOptions writing() {
+        return WriteOptions.DEFAULT.complete().from(options.origin());
+    }
+
+    /** Tells the source from a directory that takes its name later. */
+    private ByteString identity(Entry source) {
+        return ByteString.copyFromUtf8(
+                source.getAttributes().getInode() + " " + source.getAttributes().getCrtime() + " " + from);
     }
 
     private Entry renamed(Entry entry) {
         Entry.Builder next = (EntryMode.isDirectory(entry)
                         ? FolderEntry.of(entry).directory()
                         : entry)
-                .toBuilder().clearHardLinkId().clearHardLinkCounter();
+                .toBuilder().clearHardLinkId().clearHardLinkCounter().removeExtended(WriteAttributes.RENAME);
         next.getAttributesBuilder().setCtime(now.getEpochSecond()).setCtimeNs(now.getNano());
         return next.build();
     }

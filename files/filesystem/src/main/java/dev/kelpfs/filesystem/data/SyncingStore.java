@@ -233,6 +233,11 @@ public final class SyncingStore implements EntryStore {
     }
 
     @Override
+    public Optional<Entry> findCached(EntryPath path) throws IOException {
+        return store.findCached(path);
+    }
+
+    @Override
     public Optional<Entry> findNow(EntryPath path) throws IOException {
         return store.findNow(path);
     }

@@ -1,6 +1,7 @@
 package dev.kelpfs.filesystem.encryption;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.entry.ContentAttributes;
 import dev.kelpfs.wire.filer.Entry;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -19,10 +20,10 @@ public final class EncryptionAttributes {
     public static final String BUCKET_KEY = "X-Amz-Server-Side-Encryption-Bucket-Key-Enabled";
 
     static final String CUSTOMER_ALGORITHM = "X-Amz-Server-Side-Encryption-Customer-Algorithm";
-    static final String CUSTOMER_MD5 = "X-Amz-Server-Side-Encryption-Customer-Key-MD5";
+    static final String CUSTOMER_MD5 = ContentAttributes.CUSTOMER_MD5;
     static final String CUSTOMER_IV = "x-seaweedfs-sse-c-iv";
-    public static final String SERVER_KEY = "x-seaweedfs-sse-s3-key";
-    static final String KMS_KEY = "x-seaweedfs-sse-kms-key";
+    public static final String SERVER_KEY = ContentAttributes.SERVER_KEY;
+    static final String KMS_KEY = ContentAttributes.KMS_KEY;
     /** The encryption context, as sent by the client. */
     public static final String CONTEXT = "x-seaweedfs-sse-kms-encryption-context";
 

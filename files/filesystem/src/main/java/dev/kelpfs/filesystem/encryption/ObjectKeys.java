@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.kelpfs.chunks.DecryptingStream;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.chunks.VisibleChunks;
+import dev.kelpfs.entry.ContentAttributes;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.RangeSource;
 import dev.kelpfs.filesystem.kms.KeyManagement;
@@ -46,6 +47,7 @@ public final class ObjectKeys {
     private final FileTree files;
     private final ServerKeys keys;
     private final KmsObjectKeys serviceKeys;
+    private final GatewayKeySettings gateway;
     private final RandomGenerator random;
 
     /**
@@ -64,6 +66,7 @@ public final class ObjectKeys {
         this.files = files;
         this.keys = new ServerKeys(files, source, clock, random);
         this.serviceKeys = new KmsObjectKeys(service, random);
+        this.gateway = new GatewayKeySettings(files, keys, service.isPresent(), clock);
         this.random = random;
     }
 
@@ -79,6 +82,20 @@ public final class ObjectKeys {
             return ofServer(keys.next("", ""), "", false, EncryptionContext.NONE);
         ObjectKey key = kmsKey(setting.getKmsKeyId(), bucket, context, setting.getBucketKeyEnabled());
         return ofServer(key, key.sealed().name(), setting.getBucketKeyEnabled(), context);
+    }
+
+    /** Tells the filers which keys this S3 gateway has. Only the first successful call does anything. */
+    public void announceSettings() throws IOException {
+        gateway.announce();
+    }
+
+    /**
+     * Checks on a filer that the S3 gateways can read what it encrypts, and would have protected it in the same way.
+     *
+     * @throws ObjectException ACCESS_DENIED if their key settings differ
+     */
+    public void requireGatewaySettings(EncryptionConfiguration setting) throws IOException {
+        gateway.require(setting.getSseAlgorithm().equals(KMS));
     }
 
     /**
@@ -139,7 +156,9 @@ public final class ObjectKeys {
             }
             InputStream stored = object.getContent().isEmpty()
                     ? files.open(object.getChunksList(), from, count)
-                    : files.open(object, from, count);
+                    : object.getContent()
+                            .substring((int) from, (int) (from + count))
+                            .newInput();
             return new DecryptingStream(stored, ranges, from);
         };
     }
@@ -170,6 +189,21 @@ public final class ObjectKeys {
                     Objects.requireNonNull(objectKeys.get(object))));
         }
         return ranges;
+    }
+
+    /** Returns the keys for a file's {@linkplain EntryContent#isEncryptedInline encrypted inline content}. */
+    public List<KeyRange> inlineRanges(Entry file) throws IOException {
+        FileChunk whole = FileChunk.newBuilder()
+                .setSize(file.getContent().size())
+                .setSseType(ContentAttributes.encryption(file))
+                .build();
+        return ranges(List.of(whole), 0, whole.getSize(), _ -> file);
+    }
+
+    /** Returns a file's inline content, decrypted if necessary. */
+    public ByteString inlineContent(Entry file) throws IOException {
+        if (!EntryContent.isEncryptedInline(file)) return file.getContent();
+        return ByteString.readFrom(new DecryptingStream(file.getContent().newInput(), inlineRanges(file), 0));
     }
 
     /** Returns the setting that encrypts new content in the same way as an object with a server-managed key. */
@@ -244,10 +278,7 @@ public final class ObjectKeys {
 
     /** Returns whether an object's content is stored unencrypted. */
     public static boolean isPlain(Entry object) {
-        Map<String, ByteString> attributes = object.getExtendedMap();
-        return !attributes.containsKey(EncryptionAttributes.SERVER_KEY)
-                && !attributes.containsKey(EncryptionAttributes.KMS_KEY)
-                && EncryptionAttributes.customerMd5(attributes).isEmpty();
+        return ContentAttributes.encryption(object) == SSEType.NONE;
     }
 
     /**

@@ -38,6 +38,9 @@ final class ServerKeys {
     private static final byte[] OLD_SALT = "seaweedfs-sse-s3-kek-wrapping-v1".getBytes(StandardCharsets.US_ASCII);
     private static final int SALT_BYTES = 32;
     private static final int FILE_MODE = 0600;
+    /** Describes whichever key the filer stores. */
+    private static final String STORED = "stored";
+
     private static final String KEY_ID = "sse-s3-key-1";
     /** ID prefix for named keys, which are derived from the server key. */
     static final String NAMED_PREFIX = "kms/";
@@ -70,6 +73,29 @@ final class ServerKeys {
         byte[] sealed =
                 Aes.seal(named(keys(true).getFirst(), id), nonce, key, associated.getBytes(StandardCharsets.UTF_8));
         return new ObjectKey(key, KeyRecord.ofServer(id, sealed, nonce, associated));
+    }
+
+    /** Describes the server key without revealing it. A key that needs a passphrase is created, because a filer without the passphrase would store an unprotected one. */
+    String describe() throws IOException {
+        if (isConfigured()) return fingerprint(keys(false).getFirst());
+        if (!source.passphrase().isEmpty()) keys(true);
+        return STORED;
+    }
+
+    /** Returns whether new objects get the key that another server has {@linkplain #describe described}. */
+    boolean matches(String described) throws IOException {
+        Optional<String> own = keys(false).stream().findFirst().map(ServerKeys::fingerprint);
+        if (!described.equals(STORED)) return own.equals(Optional.of(described));
+        if (own.isEmpty()) return source.passphrase().isEmpty();
+        return !isConfigured() || stored().map(ServerKeys::fingerprint).equals(own);
+    }
+
+    private boolean isConfigured() {
+        return !source.key().isEmpty() || !source.text().isEmpty();
+    }
+
+    private static String fingerprint(byte[] key) {
+        return HexFormat.of().formatHex(derived(key, new byte[0], "kelp-key-fingerprint"));
     }
 
     /** Returns the server key, or the key derived from it for a named ID. */

@@ -380,6 +380,7 @@ public final class ChangeLog {
      */
     public List<SubscribeMetadataResponse> commit(StoreTransaction transaction) throws IOException {
         Set<FileId> stored = uploads.end(transaction);
+        OpenDrafts.record(transaction, clock);
         retention.prepare(transaction);
         try {
             return commit(transaction, stored);

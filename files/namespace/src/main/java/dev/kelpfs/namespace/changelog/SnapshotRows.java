@@ -175,7 +175,7 @@ public record SnapshotRows(long id) {
                         .build());
     }
 
-    private static String hash(ByteString bytes) {
+    static String hash(ByteString bytes) {
         return HexFormat.of().formatHex(Hashes.sha256().digest(bytes.toByteArray()), 0, HASH_BYTES);
     }
 }

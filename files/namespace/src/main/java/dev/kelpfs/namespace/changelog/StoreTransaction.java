@@ -134,10 +134,16 @@ public final class StoreTransaction {
         pending.set(path, Optional.of(entry));
     }
 
-    /** Writes a row of a snapshot. It precedes the other changes, because a move must be the last. */
+    /** Writes a hidden row. It precedes the other changes, because a move must be the last. */
     void putRow(EntryPath path, Entry row) {
         changes.add(rows++, new StoreChange.Put(path, row));
         pending.set(path, Optional.of(row));
+    }
+
+    /** Removes a hidden row. */
+    void deleteRow(EntryPath path) {
+        changes.add(rows++, new StoreChange.Delete(path));
+        pending.set(path, Optional.empty());
     }
 
     /** Removes an entry and emits an event. */

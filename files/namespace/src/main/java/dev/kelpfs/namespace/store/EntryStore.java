@@ -28,6 +28,11 @@ public interface EntryStore extends EntryReader, AutoCloseable {
         return Optional.empty();
     }
 
+    /** Like {@link #find}, for the few entries that most requests read. A store in a remote database answers from memory. */
+    default Optional<Entry> findCached(EntryPath path) throws IOException {
+        return find(path);
+    }
+
     /** Reads the journal records numbered above {@code after} in ascending order, until the visitor returns false. */
     void read(Journal journal, long after, Predicate<JournalRecord> visitor) throws IOException;
 

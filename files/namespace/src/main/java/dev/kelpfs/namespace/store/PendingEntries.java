@@ -52,7 +52,10 @@ public final class PendingEntries implements EntryReader {
 
     /** Prefetches entries that will be looked up. They must not be modified elsewhere while this view is in use. */
     public void prepare(List<EntryPath> paths) throws IOException {
-        readAhead.putAll(store.readAhead(paths));
+        List<EntryPath> missing = readAhead.isEmpty()
+                ? paths
+                : paths.stream().filter(path -> !readAhead.containsKey(path)).toList();
+        if (!missing.isEmpty()) readAhead.putAll(store.readAhead(missing));
     }
 
     @Override

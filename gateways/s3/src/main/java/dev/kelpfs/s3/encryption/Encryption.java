@@ -51,6 +51,7 @@ public final class Encryption {
         String bucketKey = headers.get(EncryptionAttributes.BUCKET_KEY);
         if (bucketKey != null) setting.setBucketKeyEnabled(bucketKey.equals("true"));
         if (!method.isEmpty()) setting.setSseAlgorithm(method).setKmsKeyId(name);
+        if (!setting.getSseAlgorithm().isEmpty()) announceKeys();
         return keys.forObject(setting.build(), bucket.getName(), context);
     }
 
@@ -60,6 +61,11 @@ public final class Encryption {
                 ObjectKeys.isPlain(object) ? ObjectKeys.bucketDefault(bucket) : ObjectKeys.settingOf(object),
                 bucket.getName(),
                 EncryptionContext.NONE);
+    }
+
+    /** Tells the filers which keys this gateway has, so that they encrypt in the same way or not at all. */
+    public void announceKeys() throws IOException {
+        keys.announceSettings();
     }
 
     /**

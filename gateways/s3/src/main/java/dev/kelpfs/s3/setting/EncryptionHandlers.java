@@ -75,6 +75,7 @@ public final class EncryptionHandlers {
             throw S3Error.NOT_IMPLEMENTED.failure(
                     "blocking SSE-C on a bucket is not supported yet; nothing was changed");
         }
+        encryption.announceKeys();
         boolean hasBucketKey = rules.getFirst().text("BucketKeyEnabled").equals("true");
         settings.changeMetadata(
                 call.bucket(),

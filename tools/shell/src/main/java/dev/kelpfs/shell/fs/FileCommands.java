@@ -265,7 +265,7 @@ public final class FileCommands {
             // A file that was turned into a directory by creating entries under it still has its data.
             boolean hasData = entry.getChunksCount() > 0 || !entry.getContent().isEmpty();
             if (entry.getIsDirectory() && !hasData) throw new CommandException(path + " is a directory");
-            if (EntryContent.isEncryptedByGateway(entry)) {
+            if (EntryContent.isEncryptedByGateway(EntryContent.withSseTypes(entry))) {
                 throw new CommandException(path + " is encrypted by the S3 gateway and can only be read through S3");
             }
             FilerClient filer = run.filer();

@@ -51,6 +51,7 @@ public final class ExternalStore implements EntryStore {
     private final JournalRows journals;
     private final ChangeRecord record;
     private final PendingRollbacks rollbacks;
+    private final CachedEntries cached = new CachedEntries();
     /**
      * Whether the last write of the write-ahead record had an unknown outcome, so that the stored record may differ
      * from {@link #incomplete}.
@@ -161,6 +162,11 @@ public final class ExternalStore implements EntryStore {
     }
 
     @Override
+    public Optional<Entry> findCached(EntryPath path) throws IOException {
+        return cached.find(path, this);
+    }
+
+    @Override
     public Map<EntryPath, Optional<Entry>> readAhead(List<EntryPath> paths) throws IOException {
         return entries.readAhead(paths);
     }
@@ -187,6 +193,16 @@ public final class ExternalStore implements EntryStore {
 
     @Override
     public void apply(List<StoreChange> changes) throws IOException {
+        boolean hasSucceeded = false;
+        try {
+            write(changes);
+            hasSucceeded = true;
+        } finally {
+            cached.written(changes, hasSucceeded);
+        }
+    }
+
+    private void write(List<StoreChange> changes) throws IOException {
         complete();
         RowChanges rows = new RowChanges();
         PendingEntries pending = new PendingEntries(entries);

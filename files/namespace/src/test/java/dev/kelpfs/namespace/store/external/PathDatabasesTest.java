@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filerstore.Row;
+import dev.kelpfs.filerstore.RowChange;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.EntryStoreContract;
 import dev.kelpfs.namespace.store.StoreChange;
+import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +43,22 @@ class PathDatabasesTest extends EntryStoreContract {
     @Override
     protected EntryStore store() {
         return store;
+    }
+
+    @Test
+    void cachedEntriesNeedNoDatabaseAndFollowEveryChange() throws IOException {
+        assertThat(store.findCached(path("/bucket"))).isEmpty();
+        put("/bucket", 1);
+        put("/bucket", 2);
+        Optional<Entry> current = store.find(path("/bucket"));
+        assertThat(store.findCached(path("/bucket"))).isPresent().isEqualTo(current);
+
+        main.connect(Long.MAX_VALUE).write(List.of(new RowChange.Delete("/", "bucket")));
+        assertThat(store.find(path("/bucket"))).isEmpty();
+        assertThat(store.findCached(path("/bucket"))).isEqualTo(current);
+
+        store.apply(List.of(new StoreChange.Delete(path("/bucket"))));
+        assertThat(store.findCached(path("/bucket"))).isEmpty();
     }
 
     @Test
