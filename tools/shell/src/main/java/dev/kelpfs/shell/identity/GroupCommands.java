@@ -4,7 +4,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.files.OutputFile;
 import dev.kelpfs.admin.iam.IdentityChanges;
 import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.core.config.LocalPath;
@@ -19,8 +18,6 @@ import dev.kelpfs.wire.iam.Policy;
 import dev.kelpfs.wire.iam.S3ApiConfiguration;
 import dev.kelpfs.wire.iam.ServiceAccount;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -219,15 +216,14 @@ public final class GroupCommands {
                 .addAllGroups(files.all(RecordKind.GROUPS).values())
                 .addAllServiceAccounts(files.all(RecordKind.SERVICE_ACCOUNTS).values())
                 .addAllPolicies(files.all(RecordKind.POLICIES).values());
-        String text = JsonFormat.printer().print(all);
-        OutputFile.write(
-                LocalPath.of(run.required("file")), true, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+        PrivateFile.write(
+                LocalPath.of(run.required("file")), JsonFormat.printer().print(all));
     }
 
     private static void importAll(CommandRun run) throws CommandException, IOException {
         S3ApiConfiguration.Builder all = S3ApiConfiguration.newBuilder();
         try {
-            JsonFormat.parser().merge(Files.readString(LocalPath.of(run.required("file"))), all);
+            JsonFormat.parser().merge(PrivateFile.read(LocalPath.of(run.required("file"))), all);
         } catch (InvalidProtocolBufferException e) {
             throw new CommandException("not a valid s3.iam.export file: " + e.getMessage());
         }

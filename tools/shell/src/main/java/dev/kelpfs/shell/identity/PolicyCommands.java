@@ -12,7 +12,6 @@ import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.iam.Identity;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -108,7 +107,7 @@ public final class PolicyCommands {
         }
         String name = run.required("name");
         if (run.flags().isOn("put")) {
-            String document = Files.readString(LocalPath.of(run.required("file")));
+            String document = PrivateFile.read(LocalPath.of(run.required("file")));
             IdentityChanges.apply(run.admin(), changes -> put(changes, name, document));
         } else if (run.flags().isOn("get")) {
             run.out().println(files.require(RecordKind.POLICIES, name).getContent());

@@ -11,9 +11,9 @@ import dev.kelpfs.remote.EndpointPolicy;
 import dev.kelpfs.remote.RemoteStorages;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
+import dev.kelpfs.shell.identity.PrivateFile;
 import dev.kelpfs.wire.remote.RemoteConf;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,7 +110,7 @@ final class RemoteConfigureCommand {
         String credentials = storage.getGcsGoogleApplicationCredentials();
         // Store the contents of the credentials file rather than its path, since filers may run on other hosts.
         if (!credentials.isEmpty() && !credentials.strip().startsWith("{")) {
-            storage.setGcsGoogleApplicationCredentials(Files.readString(LocalPath.of(credentials)));
+            storage.setGcsGoogleApplicationCredentials(PrivateFile.read(LocalPath.of(credentials)));
         }
         return checked(storage.build());
     }
