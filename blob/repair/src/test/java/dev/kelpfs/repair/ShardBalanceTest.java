@@ -7,11 +7,18 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.ShardRatios;
 import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.ShardBalance;
 import dev.kelpfs.repair.ec.ShardPlacement;
 import dev.kelpfs.testkit.Seed;
+import dev.kelpfs.wire.master.DataCenterInfo;
+import dev.kelpfs.wire.master.DataNodeInfo;
+import dev.kelpfs.wire.master.DiskInfo;
+import dev.kelpfs.wire.master.RackInfo;
+import dev.kelpfs.wire.master.TopologyInfo;
+import dev.kelpfs.wire.master.VolumeEcShardInformationMessage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ShardBalanceTest {
@@ -152,6 +160,53 @@ class ShardBalanceTest {
                 .hasSize(20)
                 .allSatisfy((server, shards) ->
                         assertThat(shards).as(server.toString()).isEqualTo(7));
+    }
+
+    @Test
+    void unattendedPlanKeepsToleranceWhenOneServerIsAddedInAnotherRack() {
+        List<StorageServer> servers = new ArrayList<>();
+        Map<StorageServer, Integer> shards = new HashMap<>();
+        for (int i = 0; i < 14; i++) {
+            servers.add(server(i, "dc", "r0"));
+            shards.put(servers.get(i), 1 << i);
+        }
+        servers.add(server(14, "dc", "r1"));
+        ClusterView cluster = cluster(
+                servers,
+                IntStream.rangeClosed(1, 15).mapToObj(id -> volume(id, shards)).toArray(VolumeShards[]::new));
+        assertThat(ShardBalance.planUnattended(cluster, _ -> true))
+                .as("the new server gets its share, but never two shards of a volume")
+                .hasSize(14)
+                .allSatisfy(steps -> assertThat(steps.moves()).hasSize(1));
+    }
+
+    @Test
+    void unattendedPlanKeepsShardsOnTheirDiskType() {
+        RackInfo.Builder rack = RackInfo.newBuilder()
+                .addDataNodeInfos(node("10.0.0.1:8080", "", ALL))
+                .addDataNodeInfos(node("10.0.0.2:8080", "ssd", 0))
+                .addDataNodeInfos(node("10.0.0.3:8080", "", 0));
+        TopologyInfo topology = TopologyInfo.newBuilder()
+                .addDataCenterInfos(DataCenterInfo.newBuilder().addRackInfos(rack))
+                .build();
+        assertThat(ShardBalance.planUnattended(ClusterView.of(topology, ShardRatios.DEFAULT), _ -> true)
+                        .getFirst()
+                        .moves())
+                .hasSize(7)
+                .allMatch(move -> move.to().host().equals("10.0.0.3"));
+    }
+
+    private static DataNodeInfo node(String id, String diskType, int shards) {
+        DiskInfo.Builder disk = DiskInfo.newBuilder().setMaxVolumeCount(10);
+        if (shards != 0)
+            disk.addEcShardInfos(VolumeEcShardInformationMessage.newBuilder()
+                    .setId(1)
+                    .setEcIndexBits(shards)
+                    .setDiskType(diskType));
+        return DataNodeInfo.newBuilder()
+                .setId(id)
+                .putDiskInfos(diskType, disk.build())
+                .build();
     }
 
     private static StorageServer server(int number, String dataCenter, String rack) {

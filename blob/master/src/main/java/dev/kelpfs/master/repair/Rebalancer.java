@@ -156,7 +156,7 @@ public final class Rebalancer implements AutoCloseable {
         Map<VolumeId, Long> shardBytes = new HashMap<>();
         for (DiskShards shards : view.diskShards())
             shards.info().getShardSizesList().forEach(bytes -> shardBytes.merge(shards.volume(), bytes, Math::max));
-        List<ShardBalance.Steps> plan = ShardBalance.plan(view, volume -> mayMove(volume.id())).stream()
+        List<ShardBalance.Steps> plan = ShardBalance.planUnattended(view, volume -> mayMove(volume.id())).stream()
                 .filter(steps -> !steps.moves().isEmpty())
                 .toList();
         long bytes = plan.stream()

@@ -347,7 +347,7 @@ public final class ShardRepair implements AutoCloseable {
             }
             case REMOVE_SURPLUS -> {
                 for (ShardBalance.Steps steps :
-                        ShardBalance.plan(now, found -> found.id().equals(task.volume()))) {
+                        ShardBalance.planUnattended(now, found -> found.id().equals(task.volume()))) {
                     new ShardBalancing(context).apply(steps);
                 }
             }

@@ -1,7 +1,10 @@
 package dev.kelpfs.repair.ec;
 
+import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.DiskShards;
 import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.ShardPlacement.Move;
@@ -17,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Plans shard rebalancing across all volumes. The goals are no duplicate shards, as few shards of a volume as possible
@@ -27,6 +31,7 @@ public final class ShardBalance {
     private final Map<ServerAddress, StorageServer> servers = new LinkedHashMap<>();
     private final Map<VolumeShards, Steps> steps = new LinkedHashMap<>();
     private final Map<VolumeShards, VolumeShards> after = new HashMap<>();
+    private final boolean keepsTolerance;
 
     /**
      * The steps for one volume, in execution order.
@@ -60,7 +65,8 @@ public final class ShardBalance {
         }
     }
 
-    private ShardBalance(ClusterView cluster) {
+    private ShardBalance(ClusterView cluster, boolean keepsTolerance) {
+        this.keepsTolerance = keepsTolerance;
         cluster.servers().forEach(server -> servers.put(server.address(), server));
     }
 
@@ -70,12 +76,43 @@ public final class ShardBalance {
      * @return the steps for each volume that needs changes
      */
     public static List<Steps> plan(ClusterView cluster, Predicate<VolumeShards> selected) {
-        ShardBalance balance = new ShardBalance(cluster);
-        cluster.ecVolumes().values().stream().filter(selected).forEach(balance::spread);
-        while (balance.moveToEmptierServer()) {
+        return new ShardBalance(cluster, false)
+                .balance(cluster.ecVolumes().values().stream().filter(selected).toList());
+    }
+
+    /**
+     * Plans a rebalancing that no operator reviews: no volume tolerates fewer failures afterwards, and its shards move only to
+     * servers with a type of disk that it already uses.
+     */
+    public static List<Steps> planUnattended(ClusterView cluster, Predicate<VolumeShards> selected) {
+        Map<VolumeId, Set<DiskType>> types = new HashMap<>();
+        for (DiskShards shards : cluster.diskShards())
+            types.computeIfAbsent(shards.volume(), _ -> new HashSet<>())
+                    .add(new DiskType(shards.info().getDiskType()));
+        Map<Set<DiskType>, List<VolumeShards>> byTypes = cluster.ecVolumes().values().stream()
+                .filter(selected)
+                .collect(Collectors.groupingBy(
+                        volume -> types.getOrDefault(volume.id(), Set.of()), LinkedHashMap::new, Collectors.toList()));
+        List<Steps> plan = new ArrayList<>();
+        byTypes.forEach((used, volumes) -> {
+            Set<ServerAddress> unsuitable = cluster.servers().stream()
+                    .filter(server ->
+                            used.stream().noneMatch(type -> server.slots(type).max() > 0))
+                    .map(StorageServer::address)
+                    .filter(server -> volumes.stream().allMatch(volume -> volume.on(server) == 0))
+                    .collect(Collectors.toSet());
+            plan.addAll(new ShardBalance(used.isEmpty() ? cluster : cluster.withoutTargets(unsuitable), true)
+                    .balance(volumes));
+        });
+        return plan;
+    }
+
+    private List<Steps> balance(List<VolumeShards> volumes) {
+        volumes.forEach(this::spread);
+        while (moveToEmptierServer()) {
             // Terminates because every move reduces the usage of the fullest servers.
         }
-        return balance.steps.values().stream().filter(plan -> !plan.isEmpty()).toList();
+        return steps.values().stream().filter(plan -> !plan.isEmpty()).toList();
     }
 
     /**
@@ -91,7 +128,7 @@ public final class ShardBalance {
      * @param lowersTolerance whether to move shards even if their volume then tolerates fewer failures
      */
     public static Drain drain(ClusterView cluster, StorageServer leaving, boolean lowersTolerance) {
-        ShardBalance balance = new ShardBalance(cluster.withoutTargets(Set.of(leaving.address())));
+        ShardBalance balance = new ShardBalance(cluster.withoutTargets(Set.of(leaving.address())), false);
         List<Steps> possible = new ArrayList<>();
         List<String> stuck = new ArrayList<>();
         for (VolumeShards volume : cluster.ecVolumes().values()) {
@@ -129,7 +166,18 @@ public final class ShardBalance {
         Steps plan = new Steps(volume, outdated, surplus, moves);
         steps.put(volume, plan);
         after.put(volume, deduplicated);
-        for (Move move : ShardPlacement.moves(deduplicated, List.copyOf(servers.values()))) add(plan, move);
+        List<Move> spreading = ShardPlacement.moves(deduplicated, List.copyOf(servers.values()));
+        // An even spread across racks may put more shards on one server.
+        if (keepsTolerance && reducesTolerance(deduplicated, spreading)) return;
+        for (Move move : spreading) add(plan, move);
+    }
+
+    private boolean reducesTolerance(VolumeShards volume, List<Move> moves) {
+        if (moves.isEmpty()) return false;
+        VolumeShards moved = volume;
+        for (Move move : moves) moved = moved.moved(move.shard(), move.from(), move.to());
+        return !FaultTolerance.ofShards(moved, servers.values())
+                .covers(FaultTolerance.ofShards(volume, servers.values()));
     }
 
     private void add(Steps plan, Move move) {
