@@ -19,6 +19,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -46,7 +47,7 @@ final class CombinedSettings {
                 masterIp.isEmpty() || !flags.text("ip").isEmpty() ? setup.hosts() : HostAddresses.of(flags, masterIp);
         this.masterHosts = masterIp.isEmpty() ? otherHosts : HostAddresses.of(flags, masterIp);
         this.security = setup.security();
-        this.disks = DiskServers.select(setup);
+        this.disks = DiskServers.select(setup, this::metadataAddresses);
         // A lost disk must neither stop the start nor be recreated as an empty directory.
         this.dataDirectories = disks.isPresent()
                 ? setup.directories().paths("dir", flags.text("dir"))
@@ -69,6 +70,13 @@ final class CombinedSettings {
 
     ServerSettings filerServer() {
         return server(setup.flags(ServerCommand.FILER), !flags.isOn("master") && !flags.isOn("volume"));
+    }
+
+    private Map<String, ServerAddress> metadataAddresses() {
+        ServerAddress master = DiskServers.address(masterServer());
+        return hasFiler(flags)
+                ? Map.of("master", master, "filer", DiskServers.address(filerServer()))
+                : Map.of("master", master);
     }
 
     /** Returns the addresses of all servers but the master. */
@@ -182,9 +190,16 @@ final class CombinedSettings {
         String configured = MasterCommand.directory(setup, "master.dir");
         return SpaceReserve.adjust(
                 setup.context().disk().get(),
-                configured.isEmpty()
-                        ? dataDirectories.getFirst()
-                        : setup.directories().prepare("master.dir", configured));
+                configured.isEmpty() ? firstDirectory() : setup.directories().prepare("master.dir", configured));
+    }
+
+    /** Returns the default directory for metadata. Unlike a disk's volume server, its users cannot wait for it to return. */
+    private Path firstDirectory() throws StartException {
+        Path first = dataDirectories.getFirst();
+        Optional<String> problem = disks.flatMap(servers -> servers.layout().problem(first));
+        if (problem.isEmpty()) return first;
+        throw new StartException("the first directory in -dir holds the metadata, but " + problem.get()
+                + "; mount its disk or an empty replacement there");
     }
 
     private List<ServerAddress> masters() {

@@ -1,16 +1,17 @@
 package dev.kelpfs.cli.server;
 
 import dev.kelpfs.cli.command.StartException;
+import dev.kelpfs.cli.server.LayoutFile.Entry;
+import dev.kelpfs.cli.server.LayoutFile.Place;
+import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.disk.Disk.Open;
-import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.storage.DirectoryCheck;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,25 +19,20 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Divides a server's data directories into failure domains, called disks, and numbers them. A disk's number selects its
- * ports, so every directory records the whole layout: it is still known when any of them is lost. Immutable.
- *
- * <p>The file has a line with the failure domain and the directory's own number, and then one line for each directory:
- * its number, {@code root} if it was on the root file system or else {@code mounted}, and its path.
+ * ports, so every directory records the whole layout in a {@link LayoutFile}: it is still known when any of them is lost.
+ * Immutable.
  *
  * <p>Source: docs/several-disks.md, Replacing a disk.
  */
 final class DiskLayout {
-    static final String FILE = ".kelp-disks";
-
     /** The number of disks that hold metadata. A quorum survives the loss of one. */
     static final int METADATA_DISKS = 3;
-
-    private static final int MAX_FILE_BYTES = 1 << 20;
 
     /** What fails together. */
     enum Domain {
@@ -52,15 +48,13 @@ final class DiskLayout {
         }
     }
 
-    private record Entry(int number, boolean isMounted) {}
-
-    /** The content of one directory's file. */
-    private record Recorded(Domain domain, int number, Map<Path, Entry> entries) {}
-
     private final Disk disk;
     private final Domain domain;
     private final Map<Path, Entry> entries = new LinkedHashMap<>();
-    private final boolean isNew;
+    private final Map<String, ServerAddress> addresses = new HashMap<>();
+
+    /** The most recent layout that any directory has recorded. */
+    private final Optional<LayoutFile> latest;
 
     /** Creates a directory that is listed for the first time. */
     @FunctionalInterface
@@ -69,39 +63,118 @@ final class DiskLayout {
     }
 
     /**
-     * Determines the layout without writing it. A directory keeps its recorded number, also if it is empty or missing. A new one
+     * Determines the layout without writing it. A directory keeps its recorded place, also if it is empty or missing. A new one
      * joins the others on its device, or else takes the lowest free number, and so replaces one that is no longer listed.
      *
-     * @throws StartException if a new directory is unusable
+     * @param metadata the well-known addresses of the masters and filers that are to run on the disks, by role
+     * @throws StartException if a new directory is unusable, or the arguments contradict what the directories recorded
      */
-    DiskLayout(Disk disk, List<Path> directories, Domain domain, Preparation preparation) throws StartException {
+    DiskLayout(
+            Disk disk,
+            List<Path> directories,
+            Domain domain,
+            Map<String, ServerAddress> metadata,
+            Preparation preparation)
+            throws StartException {
         this.disk = disk;
         this.domain = domain;
-        Map<Path, Entry> recorded = new HashMap<>();
-        Map<Path, Integer> own = new HashMap<>();
-        for (Path directory : directories) {
-            read(disk, directory).ifPresent(file -> {
-                recorded.putAll(file.entries);
-                own.put(directory, file.number);
-            });
+        Map<Path, LayoutFile> files = new LinkedHashMap<>();
+        for (Path directory : directories)
+            LayoutFile.read(disk, directory).ifPresent(file -> files.put(directory, file));
+        this.latest = files.values().stream().max(Comparator.comparingLong(LayoutFile::generation));
+        if (latest.isPresent()) {
+            requireSameMetadata(latest.get().addresses(), metadata);
+            requireUnambiguous(files, latest.get());
+            addresses.putAll(latest.get().addresses());
         }
-        this.isNew = own.isEmpty();
+        addresses.putAll(metadata);
+        place(directories, files, preparation);
+        if (!metadata.isEmpty()) requireMetadataDirectories();
+    }
+
+    /** Masters and filers know each other by address, so they would never elect a leader if all addresses changed. */
+    private static void requireSameMetadata(Map<String, ServerAddress> recorded, Map<String, ServerAddress> requested)
+            throws StartException {
+        if (recorded.isEmpty() && !requested.isEmpty())
+            throw new StartException(
+                    "the directories were set up as part of a larger cluster; list its masters in -master.peers");
+        if (!recorded.isEmpty() && requested.isEmpty())
+            throw new StartException(
+                    "the directories were set up with their own masters; remove -master.peers and -master=false");
+        for (Map.Entry<String, ServerAddress> each : new TreeMap<>(requested).entrySet()) {
+            String role = each.getKey();
+            ServerAddress before = recorded.getOrDefault(role, each.getValue());
+            if (before.equals(each.getValue())) continue;
+            throw new StartException("the directories were set up with the " + role + " at " + before
+                    + ", which cannot change to " + each.getValue() + "; start with -ip=" + before.host() + " -" + role
+                    + ".port=" + before.httpPort() + " -" + role + ".port.grpc=" + before.grpcPort()
+                    + ", and use -ip.bind to listen on other addresses");
+        }
+    }
+
+    /** Rejects a directory whose place has been given to another one, since its metadata is stale. */
+    private static void requireUnambiguous(Map<Path, LayoutFile> files, LayoutFile latest) throws StartException {
+        Map<Place, Path> claims = new HashMap<>();
+        for (Map.Entry<Path, LayoutFile> each : files.entrySet()) {
+            Path directory = each.getKey();
+            LayoutFile file = each.getValue();
+            Optional<Path> successor = latest.directoryAt(file.own())
+                    .filter(other ->
+                            !other.equals(key(directory)) && !file.entries().containsKey(other));
+            if (successor.isPresent()) {
+                throw new StartException(directory + " is out of date, because " + successor.get()
+                        + " has replaced it; remove it from -dir, or empty it to use it as a new disk");
+            }
+            Path other = claims.put(file.own(), directory);
+            if (other != null) {
+                throw new StartException(
+                        other + " and " + directory
+                                + " hold the same part of a disk; remove the older one from -dir, or empty it to use it as a new disk");
+            }
+        }
+    }
+
+    private void requireMetadataDirectories() throws StartException {
+        for (Group group : groups()) {
+            if (group.number >= METADATA_DISKS
+                    || entry(group.directories.getFirst()).place().position() == 0) continue;
+            throw new StartException("-dir lacks the directory with the metadata on the disk of " + group
+                    + "; list it again, or a new directory on that disk");
+        }
+    }
+
+    private void place(List<Path> directories, Map<Path, LayoutFile> files, Preparation preparation)
+            throws StartException {
+        Map<Path, Entry> recorded = latest.map(LayoutFile::entries).orElse(Map.of());
         // A disk that is mounted at another path keeps its number, so an empty disk at its old path must not take it.
-        Set<Integer> moved = own.entrySet().stream()
-                .filter(each -> !recorded.containsKey(key(each.getKey()))
-                        || Objects.requireNonNull(recorded.get(key(each.getKey()))).number != each.getValue())
-                .map(Map.Entry::getValue)
-                .collect(Collectors.toSet());
+        Set<Integer> moved = new HashSet<>();
+        files.forEach((directory, file) -> {
+            Entry before = recorded.get(key(directory));
+            if (before == null || !before.place().equals(file.own()))
+                moved.add(file.own().number());
+            entries.put(directory, new Entry(file.own(), mountDepth(directory)));
+        });
         for (Path directory : directories) {
             Entry before = recorded.get(key(directory));
-            Integer number = own.get(directory);
-            if (number != null) entries.put(directory, new Entry(number, isMounted(directory)));
-            else if (before != null && !moved.contains(before.number)) entries.put(directory, before);
+            if (before != null && !moved.contains(before.place().number())) entries.putIfAbsent(directory, before);
         }
+        Map<Integer, Integer> renumbered = new HashMap<>();
         for (Path directory : directories) {
             if (entries.containsKey(directory)) continue;
-            preparation.prepare(directory);
-            entries.put(directory, new Entry(numberOfNew(directory), isMounted(directory)));
+            Entry before = recorded.get(key(directory));
+            if (before == null) preparation.prepare(directory);
+            // The old path of a moved disk may now be an empty mount point.
+            int depth = before == null ? mountDepth(directory) : before.mountDepth();
+            Optional<Integer> sameDevice = ownProblem(directory, depth).isPresent()
+                    ? Optional.empty()
+                    : onSameDevice(directory)
+                            .map(other -> entry(other).place().number())
+                            .findFirst();
+            int number = sameDevice.orElseGet(() -> before == null
+                    ? freeNumber()
+                    : renumbered.computeIfAbsent(before.place().number(), _ -> freeNumber()));
+            int position = lowest(free -> places().noneMatch(new Place(number, free)::equals));
+            entries.put(directory, new Entry(new Place(number, position), depth));
         }
     }
 
@@ -109,65 +182,65 @@ final class DiskLayout {
         return directory.toAbsolutePath().normalize();
     }
 
-    private int numberOfNew(Path directory) {
-        for (Map.Entry<Path, Entry> other : entries.entrySet()) {
-            boolean isSameDisk = domain == Domain.DEVICE
-                    && problem(other.getKey()).isEmpty()
-                    && disk.device(other.getKey()).equals(disk.device(directory));
-            if (isSameDisk) return other.getValue().number;
-        }
-        Set<Integer> used = entries.values().stream().map(Entry::number).collect(Collectors.toSet());
+    private Entry entry(Path directory) {
+        return Objects.requireNonNull(entries.get(directory));
+    }
+
+    private Stream<Place> places() {
+        return entries.values().stream().map(Entry::place);
+    }
+
+    private int freeNumber() {
+        return lowest(number -> places().noneMatch(place -> place.number() == number));
+    }
+
+    private static int lowest(Predicate<Integer> isFree) {
         return Stream.iterate(0, number -> number + 1)
-                .filter(number -> !used.contains(number))
+                .filter(isFree)
                 .findFirst()
                 .orElseThrow();
     }
 
-    private boolean isMounted(Path directory) {
-        return !disk.device(directory)
-                .equals(disk.device(Objects.requireNonNull(key(directory).getRoot())));
+    /** Returns the usable directories that fail together with the given one because they share its device. */
+    private Stream<Path> onSameDevice(Path directory) {
+        if (domain != Domain.DEVICE) return Stream.empty();
+        return entries.keySet().stream()
+                .filter(other -> ownProblem(other, entry(other).mountDepth()).isEmpty()
+                        && disk.device(other).equals(disk.device(directory)));
+    }
+
+    /** Returns the number of names in the path of the innermost mount point that contains the directory. */
+    private int mountDepth(Path directory) {
+        Path path = key(directory);
+        Optional<Object> device = disk.device(path);
+        for (Path parent = path.getParent();
+                parent != null && disk.device(parent).equals(device);
+                parent = parent.getParent()) path = parent;
+        return path.getNameCount();
     }
 
     /** Returns the failure domain that the directories were set up with, or empty if they form one server. */
     static Optional<Domain> recordedDomain(Disk disk, List<Path> directories) {
         return directories.stream()
-                .flatMap(directory -> read(disk, directory).stream())
-                .map(Recorded::domain)
+                .flatMap(directory -> LayoutFile.read(disk, directory).stream())
+                .map(LayoutFile::domain)
                 .findFirst();
-    }
-
-    /** Reads a directory's file. One that is unreadable counts as missing, since its disk may have failed. */
-    private static Optional<Recorded> read(Disk disk, Path directory) {
-        try (DiskFile file = disk.open(directory.resolve(FILE), Open.READ)) {
-            ByteBuffer text = ByteBuffer.allocate((int) Math.min(MAX_FILE_BYTES, file.size()));
-            while (text.hasRemaining() && file.read(text, text.position()) > 0) {}
-            List<String> lines = StandardCharsets.UTF_8
-                    .decode(text.flip())
-                    .toString()
-                    .lines()
-                    .toList();
-            String[] head = lines.get(0).split(" ", 2);
-            Map<Path, Entry> entries = new HashMap<>();
-            for (String line : lines.subList(1, lines.size())) {
-                String[] fields = line.split(" ", 3);
-                entries.put(Path.of(fields[2]), new Entry(Integer.parseInt(fields[0]), fields[1].equals("mounted")));
-            }
-            return Optional.of(new Recorded(Domain.valueOf(head[0]), Integer.parseInt(head[1]), entries));
-        } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            return Optional.empty();
-        }
     }
 
     /** Returns whether no directory has been used with a layout yet. */
     boolean isNew() {
-        return isNew;
+        return latest.isEmpty();
     }
 
-    /** Returns the disks in the order of their numbers. */
+    /** Returns the disks in the order of their numbers. The order of {@code -dir} matters only for new directories. */
     List<Group> groups() {
         Map<Integer, List<Path>> groups = new TreeMap<>();
-        entries.forEach((directory, entry) ->
-                groups.computeIfAbsent(entry.number, _ -> new ArrayList<>()).add(directory));
+        entries.keySet().stream()
+                .sorted(Comparator.comparingInt(
+                        directory -> entry(directory).place().position()))
+                .forEach(directory -> groups.computeIfAbsent(
+                                entry(directory).place().number(), _ -> new ArrayList<>())
+                        .add(directory));
         return groups.entrySet().stream()
                 .map(group -> new Group(group.getKey(), List.copyOf(group.getValue())))
                 .toList();
@@ -180,18 +253,33 @@ final class DiskLayout {
                 .findFirst();
     }
 
-    private Optional<String> problem(Path directory) {
+    /** Returns why one of the directories cannot be used now, or empty if it can; may block. */
+    Optional<String> problem(Path directory) {
+        Entry entry = entry(directory);
+        Optional<String> problem = ownProblem(directory, entry.mountDepth());
+        // Only a replacement is compared with the other disks, so that one that hangs blocks no disk in service.
+        if (problem.isPresent() || isRecordedIn(directory)) return problem;
+        return onSameDevice(directory)
+                .filter(other -> entry(other).place().number() != entry.place().number())
+                .findFirst()
+                .map(other -> directory + " is on the same device as " + other);
+    }
+
+    private Optional<String> ownProblem(Path directory, int mountDepth) {
         if (!disk.isDirectory(directory)) return Optional.of(directory + " is missing");
         if (!disk.isWritable(directory)) return Optional.of(directory + " is not writable");
-        // Refilling an empty mount point would fill the root file system.
-        if (Objects.requireNonNull(entries.get(directory)).isMounted && !isMounted(directory))
-            return Optional.of(directory + " is not mounted");
+        // Refilling an empty mount point would fill the file system that contains it.
+        if (mountDepth(directory) < mountDepth) return Optional.of(directory + " is not mounted");
         return Optional.empty();
     }
 
     /** Returns whether the disk still has what {@link #record} wrote; may block. */
     boolean isRecordedOn(Group group) {
-        return group.directories.stream().allMatch(directory -> disk.exists(directory.resolve(FILE)));
+        return group.directories.stream().allMatch(this::isRecordedIn);
+    }
+
+    private boolean isRecordedIn(Path directory) {
+        return disk.exists(directory.resolve(LayoutFile.NAME));
     }
 
     /** Returns whether any directory has been used by a server. */
@@ -201,21 +289,14 @@ final class DiskLayout {
 
     /** Durably records the layout on a disk. Writes nothing if it is unchanged, so that a full disk can be used. */
     void record(Group group) throws IOException {
-        Map<Path, Entry> absolute = new LinkedHashMap<>();
+        Map<Path, Entry> absolute = new HashMap<>();
         entries.forEach((directory, entry) -> absolute.put(key(directory), entry));
-        StringBuilder text = new StringBuilder(domain + " " + group.number + "\n");
-        absolute.forEach((directory, entry) ->
-                text.append(entry.number + (entry.isMounted ? " mounted " : " root ") + directory + "\n"));
-        for (Path directory : group.directories) {
-            if (read(disk, directory).equals(Optional.of(new Recorded(domain, group.number, absolute)))) continue;
-            Path staged = directory.resolve(FILE + ".tmp");
-            disk.delete(staged);
-            try (DiskFile file = disk.open(staged, Open.CREATE_NEW)) {
-                file.write(StandardCharsets.UTF_8.encode(text.toString()), 0);
-                file.sync();
-            }
-            disk.rename(staged, directory.resolve(FILE));
-            disk.syncDirectory(directory);
-        }
+        long generation = latest.map(file ->
+                        file.entries().equals(absolute) && file.addresses().equals(addresses)
+                                ? file.generation()
+                                : file.generation() + 1)
+                .orElse(1L);
+        for (Path directory : group.directories)
+            new LayoutFile(domain, generation, entry(directory).place(), addresses, absolute).write(disk, directory);
     }
 }

@@ -19,8 +19,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -73,9 +75,11 @@ record DiskServers(DiskLayout layout, boolean holdsMetadata) {
     /**
      * Returns the servers that the flags and the directories call for, or empty if all directories belong to one server.
      *
+     * @param metadata supplies the well-known addresses of this process's master and filer, by role
      * @throws StartException if the flags contradict each other or the directories
      */
-    static Optional<DiskServers> select(ServerSetup setup) throws StartException {
+    static Optional<DiskServers> select(ServerSetup setup, Supplier<Map<String, ServerAddress>> metadata)
+            throws StartException {
         SettingSource flags = setup.flags();
         Disk disk = setup.context().disk().get();
         DirectoryFlags directories = setup.directories();
@@ -96,15 +100,15 @@ record DiskServers(DiskLayout layout, boolean holdsMetadata) {
         }
         boolean isOptional = recorded.isEmpty() && requested.isEmpty();
         if (isOptional && (!choice.equals(AUTO) || paths.size() < DiskLayout.METADATA_DISKS)) return Optional.empty();
+        boolean holdsMetadata = flags.isOn("master")
+                && flags.parse("master.peers", MasterConfig::parsePeers).isEmpty();
         DiskLayout layout = new DiskLayout(
                 disk,
                 paths,
                 recorded.or(() -> requested).orElse(Domain.DEVICE),
+                holdsMetadata ? metadata.get() : Map.of(),
                 path -> directories.prepare("dir", path.toString()));
-        DiskServers servers = new DiskServers(
-                layout,
-                flags.isOn("master")
-                        && flags.parse("master.peers", MasterConfig::parsePeers).isEmpty());
+        DiskServers servers = new DiskServers(layout, holdsMetadata);
         Optional<String> obstacle = servers.obstacle(setup);
         if (obstacle.isEmpty()) return Optional.of(servers);
         if (isOptional) return Optional.empty();
@@ -150,7 +154,7 @@ record DiskServers(DiskLayout layout, boolean holdsMetadata) {
                 .toList();
     }
 
-    private static ServerAddress address(ServerSettings server) {
+    static ServerAddress address(ServerSettings server) {
         return new ServerAddress(
                 server.ip(), server.listeners().httpPort(), server.listeners().grpcPort());
     }

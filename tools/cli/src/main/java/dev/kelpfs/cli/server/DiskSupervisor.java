@@ -35,6 +35,9 @@ final class DiskSupervisor implements AutoCloseable {
     /** How long a start waits for a disk that hangs, and for the last filer to become a voter. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
+    /** How long a start waits for the filers to elect a leader, which may first have to replay its log. */
+    private static final Duration LEADER_TIMEOUT = Duration.ofMinutes(10);
+
     private final ProcessContext context;
     private final ConfigurationReloader reloader;
     private final Map<Integer, DiskMember> members = new TreeMap<>();
@@ -90,7 +93,7 @@ final class DiskSupervisor implements AutoCloseable {
      * Starts the servers of all usable disks unless that has happened, and waits until the filers can serve.
      *
      * @return false if a stop was requested first
-     * @throws StartException if any disk fails on the first start, or too many on a later one
+     * @throws StartException if any disk fails on the first start, or too many on a later one, or the filers elect no leader
      */
     boolean start() throws StartException {
         if (hasStarted) return true;
@@ -105,7 +108,7 @@ final class DiskSupervisor implements AutoCloseable {
             member.firstStart.getNow(Optional.empty()).ifPresent(reason -> failures.add(member + ": " + reason));
         if (!hasQuorum() || (placements.getFirst().layout().isNew() && !failures.isEmpty()))
             throw new StartException("failed to start on too many disks: " + String.join("; ", failures));
-        if (!filers.isEmpty() && !await(() -> areFilersReady(isOverdue(startNanos)))) return false;
+        if (!filers.isEmpty() && !awaitFilers(startNanos)) return false;
         try {
             for (Map.Entry<ServerSettings, Map<DiskMember, ServerAddress>> each : shared.entrySet())
                 forward(each.getKey(), each.getValue());
@@ -115,6 +118,14 @@ final class DiskSupervisor implements AutoCloseable {
         routing.start();
         placements.forEach(placement -> placement.whenStarted().run());
         return true;
+    }
+
+    private boolean awaitFilers(long startNanos) throws StartException {
+        BooleanSupplier hasTimedOut = () -> context.ticker().since(startNanos).compareTo(LEADER_TIMEOUT) > 0;
+        if (!await(() -> hasTimedOut.getAsBoolean() || areFilersReady(isOverdue(startNanos)))) return false;
+        if (!hasTimedOut.getAsBoolean() || areFilersReady(true)) return true;
+        throw new StartException("the filers on the disks elected no leader in " + LEADER_TIMEOUT.toMinutes()
+                + " minutes; mount at least two of the first three disks with their data");
     }
 
     private boolean isOverdue(long startNanos) {

@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SettingsTest {
@@ -74,6 +75,42 @@ class SettingsTest {
     private CombinedSettings server(String... arguments) throws StartException {
         return new CombinedSettings(
                 new ServerSetup(invocation(ServerCommand.COMMAND, arguments), Configuration.of(world.environment)));
+    }
+
+    /** Records the layout as a start with these flags does. */
+    private CombinedSettings onDisks(String... flags) throws Exception {
+        CombinedSettings settings =
+                server(Stream.concat(Stream.of("-dir=/a,/b,/c", "-failureDomain=directory"), Stream.of(flags))
+                        .toArray(String[]::new));
+        DiskLayout layout = settings.disks().orElseThrow().layout();
+        for (DiskLayout.Group group : layout.groups()) {
+            if (layout.problem(group).isEmpty()) layout.record(group);
+        }
+        return settings;
+    }
+
+    @Test
+    void metadataOnDisksKeepsItsAddresses() throws Exception {
+        onDisks("-ip=localhost");
+        onDisks("-ip=localhost", "-filer", "-filer.port=7000");
+        onDisks("-ip=localhost");
+        onDisks("-ip=localhost", "-ip.bind=0.0.0.0", "-filer", "-filer.port=7000", "-filer.port.grpc=17000");
+        assertThatThrownBy(() -> onDisks("-ip=localhost", "-filer"))
+                .hasMessageContaining("start with -ip=localhost -filer.port=7000");
+        assertThatThrownBy(() -> onDisks("-ip=10.0.0.1"))
+                .hasMessageContaining("master at localhost:9333, which cannot change to 10.0.0.1:9333");
+        assertThatThrownBy(() -> onDisks("-ip=localhost", "-master.peers=localhost:9333,b:9333,c:9333"))
+                .hasMessageContaining("set up with their own masters");
+    }
+
+    @Test
+    void disksOfALargerClusterNeedItsMastersAndTheFirstDirectory() throws Exception {
+        String[] flags = {"-ip=a", "-filer", "-master.peers=a:9333,b:9333,c:9333"};
+        assertThat(onDisks(flags).master()).isPresent();
+        assertThatThrownBy(() -> onDisks("-ip=a")).hasMessageContaining("set up as part of a larger cluster");
+        world.disk.deleteTree(Path.of("/a"));
+        assertThatThrownBy(onDisks(flags)::master).hasMessageContaining("holds the metadata, but /a is missing");
+        assertThatThrownBy(onDisks(flags)::filer).hasMessageContaining("holds the metadata, but /a is missing");
     }
 
     @Test
