@@ -130,8 +130,7 @@ public final class StepRunner {
         try {
             digest = copy(volume, step.source(), target, step.diskType(), progress, cancellation);
         } catch (StepFailedException e) {
-            rollBack(volume, source, target, writable, mayContinue, e);
-            throw e;
+            throw rollBack(volume, source, target, writable, mayContinue, e);
         }
         if (step.isWithinServer())
             return "moved volume " + volume + " to a " + step.diskType().readable() + " disk of " + target + ": "
@@ -141,8 +140,12 @@ public final class StepRunner {
         return "moved volume " + volume + " from " + source + " to " + target + ": " + digest;
     }
 
-    /** Rolls back a move: deletes the replica on the target and lets the source accept writes again, or deletions if it was read-only. */
-    private void rollBack(
+    /** Rolls back a move: deletes the replica on the target and lets the source accept writes again, or deletions if it was read-only.
+     * Both need the lock: its new holder may rely on the source being read-only for a copy of its own.
+     *
+     * @return the failure to report
+     */
+    private StepFailedException rollBack(
             VolumeId volume,
             ServerAddress source,
             ServerAddress target,
@@ -164,8 +167,17 @@ public final class StepRunner {
                     source,
                     VolumeServers.SHORT_TIMEOUT,
                     stub -> writable ? stub.volumeMarkWritable(thaw) : stub.volumeMarkReadonly(allowDeletions));
+            return cause;
         } catch (StepFailedException e) {
-            cause.addSuppressed(e);
+            StepFailedException failure = !writable
+                    ? cause
+                    : new StepFailedException(
+                            cause.getMessage() + "; volume " + volume + " stays read-only on " + source
+                                    + " until you run volume.fix.replication -apply and, if it is still there, volume.mark -node="
+                                    + source + " -volumeId=" + volume + " -writable",
+                            cause.getCause());
+            failure.addSuppressed(e);
+            return failure;
         }
     }
 

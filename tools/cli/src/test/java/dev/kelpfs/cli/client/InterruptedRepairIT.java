@@ -12,6 +12,7 @@ import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.cluster.VolumeReplica;
 import dev.kelpfs.repair.plan.RepairPlanner;
 import dev.kelpfs.repair.plan.VolumeStep;
+import dev.kelpfs.repair.step.Cancellation;
 import dev.kelpfs.repair.step.ReplicaReconciler;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.repair.step.StepRunner;
@@ -144,6 +145,10 @@ class InterruptedRepairIT {
         void loseLockDuringMove() throws Exception {
             StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), 0);
             VolumeStep move = move();
+            Cancellation cancelled = new Cancellation();
+            cancelled.cancel();
+            assertThatThrownBy(() -> runner.run(move, () -> false, _ -> {}, cancelled))
+                    .hasMessageContainingAll("stays read-only", "-volumeId=" + id + " -writable");
             assertThatThrownBy(() -> runner.run(move, () -> false, _ -> {})).hasMessageContaining("admin lock lost");
             assertThat(files.onDisk("\\.dat")).hasSize(3);
             complete();
