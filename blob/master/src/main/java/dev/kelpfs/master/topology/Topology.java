@@ -334,6 +334,7 @@ final class Topology {
         if (replica == null) return;
         replica.readOnly = readOnly;
         replica.bytes = bytes;
+        replica.volume.vacuumed(bytes);
         changedVolumes.add(replica.volume);
     }
 

@@ -136,6 +136,12 @@ final class TopologyVolume {
         return evaluateSize(settings, nowNanos);
     }
 
+    /** Lets a full volume take writes as soon as it has room. A vacuum has shrunk it, so its state is not flapping. */
+    void vacuumed(long bytes) {
+        load.shrink(bytes);
+        wasFull = false;
+    }
+
     private Layout.Writability evaluateSize(TopologySettings settings, long nowNanos) {
         boolean full = load.estimateBytes() >= settings.sizeLimitBytes()
                 || replicas.stream().anyMatch(replica -> replica.isFull(settings.sizeLimitBytes()));

@@ -86,6 +86,11 @@ final class VolumeLoad {
         lastReportNanos = nowNanos;
     }
 
+    /** Lowers the reported size ahead of the next report. */
+    void shrink(long bytes) {
+        reportedBytes = Math.min(reportedBytes, bytes);
+    }
+
     private static long saturatedProduct(long files, long bytes) {
         long high = Math.multiplyHigh(files, bytes);
         long low = files * bytes;

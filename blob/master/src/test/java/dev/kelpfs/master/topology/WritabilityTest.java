@@ -101,6 +101,16 @@ class WritabilityTest {
     }
 
     @Test
+    void fullVolumeReopensAsSoonAsItIsVacuumed() {
+        send(a, heartbeat("a", 1, volume(1, "000", Cluster.LIMIT)));
+        cluster.register();
+        VolumeView full =
+                cluster.topology.volumes(new VolumeFilter("", false, 1)).getFirst();
+        cluster.topology.vacuumed(full.locations().getFirst().nodeId(), full.id(), false, 10);
+        assertThat(cluster.writable("000")).containsExactly("1");
+    }
+
+    @Test
     void fullVolumeReopensWithoutNewReport() {
         send(a, heartbeat("a", 1, volume(1, "000", Cluster.LIMIT)));
         cluster.register();
