@@ -48,6 +48,7 @@ import dev.kelpfs.filesystem.encryption.ObjectKeys;
 import dev.kelpfs.filesystem.kms.KeyManagement;
 import dev.kelpfs.filesystem.local.LocalFileTree;
 import dev.kelpfs.filesystem.local.LocalFiles;
+import dev.kelpfs.filesystem.object.RestoredVersions;
 import dev.kelpfs.filesystem.quota.BucketUsage;
 import dev.kelpfs.filesystem.remote.RemoteFiles;
 import dev.kelpfs.http.client.PeerClient;
@@ -203,7 +204,13 @@ public final class FilerServer {
                 config.get(FilerConfig.BUCKETS),
                 environment.ticker()));
         Recovery recovery = new Recovery(
-                store, log, namespace, buckets, new ClusterRecoveryData(client, manifests, data), environment.clock());
+                store,
+                log,
+                namespace,
+                buckets,
+                new ClusterRecoveryData(client, manifests, data),
+                new RestoredVersions(),
+                environment.clock());
         server.addComponent(new RecoveryTasks(recovery, log, members, environment.ticker()));
         server.grpc(new RecoveryCalls(recovery, server.threads()));
         ChunkProxy proxy = server.addComponent(new ChunkProxy(

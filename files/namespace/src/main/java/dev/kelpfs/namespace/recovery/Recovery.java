@@ -57,11 +57,12 @@ public final class Recovery {
             Namespace namespace,
             BucketPaths buckets,
             RecoveryData data,
+            LatestVersionRule latest,
             InstantSource clock) {
         this.metadata = new RecoveryStore(store, log, namespace, buckets, clock);
         this.data = data;
         this.sweeper = new HeldSweeper(metadata, data);
-        this.restores = new RestoreJobs(metadata, data);
+        this.restores = new RestoreJobs(metadata, data, latest);
         this.snapshots = new Snapshots(metadata);
     }
 
@@ -201,7 +202,6 @@ public final class Recovery {
      * from one thread; it is safe if a deposed leader still does.
      */
     public void maintain() throws NamespaceException, IOException {
-
         sweeper.expire();
         snapshots.maintain();
     }

@@ -18,6 +18,7 @@ import dev.kelpfs.wire.kelp.RestoreJob;
 import dev.kelpfs.wire.kelp.RestoreJob.Phase;
 import dev.kelpfs.wire.kelp.RestoreStep.Action;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,9 +42,11 @@ final class RestoreBatch {
 
     private static final int MAX_ATTEMPTS = 5;
     private static final int MAX_CHANGES = 10_000;
+    private static final String VERSIONS = ".versions";
 
     private final RecoveryStore metadata;
     private final RecoveryData data;
+    private final LatestVersionRule versionRule;
     private final RestoreScope scope;
     private final RestorePlan plan;
     private final List<RestorePlan.Step> steps;
@@ -66,11 +69,13 @@ final class RestoreBatch {
     RestoreBatch(
             RecoveryStore metadata,
             RecoveryData data,
+            LatestVersionRule versionRule,
             RestoreScope scope,
             RestorePlan plan,
             List<RestorePlan.Step> steps) {
         this.metadata = metadata;
         this.data = data;
+        this.versionRule = versionRule;
         this.scope = scope;
         this.plan = plan;
         this.steps = steps;
@@ -83,8 +88,14 @@ final class RestoreBatch {
      * @throws NamespaceException PRECONDITION_FAILED if the job was cancelled or another filer has advanced it
      */
     RestoreJob apply(RestoreJob job) throws NamespaceException, IOException {
-        List<EntryPath> paths =
-                steps.stream().map(step -> scope.destination(step.path())).toList();
+        Set<EntryPath> paths = new LinkedHashSet<>();
+        for (RestorePlan.Step step : steps) {
+            EntryPath path = scope.destination(step.path());
+            paths.add(path);
+            // Each lock that is missing would restart the whole batch.
+            Optional<EntryPath> versions = step.action() == Action.CREATE ? versionsOf(path) : Optional.empty();
+            if (versions.isPresent() && metadata.store().find(versions.get()).isPresent()) paths.add(versions.get());
+        }
         try {
             for (int attempt = 1; ; attempt++) {
                 try {
@@ -158,6 +169,31 @@ final class RestoreBatch {
         if (current.isEmpty()) progress.setCreated(progress.getCreated() + 1);
         else progress.setOverwritten(progress.getOverwritten() + 1);
         progress.setBytes(progress.getBytes() + past.get().getAttributes().getFileSize());
+        if (current.isEmpty() && !EntryMode.isDirectory(past.get())) updateLatestVersion(path, changes);
+    }
+
+    private void updateLatestVersion(EntryPath restored, RecoveryChanges changes)
+            throws NamespaceException, IOException {
+        Optional<EntryPath> versions = versionsOf(restored);
+        if (versions.isEmpty() || changes.steps().entries().find(versions.get()).isEmpty()) return;
+        // Locks the directory, as every change of the object's versions does.
+        changes.find(versions.get());
+        EntryPath bucket = metadata.buckets()
+                .directory()
+                .child(metadata.buckets().of(restored).orElseThrow());
+        Optional<Entry> changed = versionRule.afterRestore(changes.steps().entries(), bucket, versions.get(), restored);
+        if (changed.isPresent()) changes.reinstate(versions.get(), changed.get());
+    }
+
+    /** Returns where the versions would be of the object that a file is a version of, or empty outside buckets. */
+    private Optional<EntryPath> versionsOf(EntryPath file) {
+        if (metadata.buckets().of(file).isEmpty()) return Optional.empty();
+        if (file.parent().name().endsWith(VERSIONS) && !metadata.buckets().isBucket(file.parent()))
+            return Optional.of(file.parent());
+        String name = file.name() + VERSIONS;
+        return name.getBytes(StandardCharsets.UTF_8).length > EntryPath.MAX_NAME_BYTES
+                ? Optional.empty()
+                : Optional.of(file.parent().child(name));
     }
 
     /** Returns false if data must be copied first. */

@@ -49,15 +49,17 @@ public final class RestoreJobs {
 
     private final RecoveryStore metadata;
     private final RecoveryData data;
+    private final LatestVersionRule versionRule;
 
     /** By id, the jobs whose last attempt failed: as they were then, and since when they have failed in that state. */
     private final Map<Long, Stall> stalls = new ConcurrentHashMap<>();
 
     private record Stall(RestoreJob job, Instant since) {}
 
-    RestoreJobs(RecoveryStore metadata, RecoveryData data) {
+    RestoreJobs(RecoveryStore metadata, RecoveryData data, LatestVersionRule versionRule) {
         this.metadata = metadata;
         this.data = data;
+        this.versionRule = versionRule;
     }
 
     /** Visits what a restore would do now, parents first. Unchanged entries are left out. */
@@ -232,7 +234,8 @@ public final class RestoreJobs {
                 int to = from;
                 for (int bytes = 0; to < plan.steps.size() && to - from < BATCH_ENTRIES && bytes < BATCH_BYTES; to++)
                     bytes += plan.steps.get(to).past().serialized().size();
-                job = new RestoreBatch(metadata, data, scope, plan, plan.steps.subList(from, to)).apply(job);
+                job = new RestoreBatch(metadata, data, versionRule, scope, plan, plan.steps.subList(from, to))
+                        .apply(job);
                 while (!plan.steps.get(from).path().toString().equals(job.getCursor())) from++;
                 from++;
             }

@@ -32,6 +32,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -104,7 +105,7 @@ final class RecoveryFixture implements AutoCloseable {
                 replica.connect(this);
             }
             namespace = Namespace.open(store, log, () -> now, buckets, () -> PathRules.NONE);
-            recovery = new Recovery(store, log, namespace, buckets, data, () -> now);
+            recovery = new Recovery(store, log, namespace, buckets, data, (_, _, _, _) -> Optional.empty(), () -> now);
         }
 
         @Override

@@ -20,10 +20,14 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 
 /** Recovers, through the shell, what each protocol has deleted, and reads snapshots through each protocol. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -31,6 +35,11 @@ class RecoveryIT {
     private final TestDirectory directory = TestDirectory.create("recovery");
     private final AllProtocolsCluster cluster = new AllProtocolsCluster(directory, RealDisk.create());
     private final ProtocolAdapter http = cluster.protocols().getFirst();
+    private final S3Adapter s3 = cluster.protocols().stream()
+            .filter(S3Adapter.class::isInstance)
+            .map(S3Adapter.class::cast)
+            .findFirst()
+            .orElseThrow();
 
     RecoveryIT() throws Exception {
         shell("fs.retention -window=1h -strict");
@@ -126,11 +135,6 @@ class RecoveryIT {
         shell("fs.snapshot.create -name=one /buckets/shots");
         http.run(Operation.DELETE, "/buckets/shots/open/file", "");
 
-        S3Adapter s3 = cluster.protocols().stream()
-                .filter(S3Adapter.class::isInstance)
-                .map(S3Adapter.class::cast)
-                .findFirst()
-                .orElseThrow();
         shell("fs.snapshot.create -name=inner /buckets/shots/nested");
         s3.run(Operation.DELETE, "/buckets/shots/nested/file", "");
         assertThat(read(s3, "/buckets/shots/nested/.snapshot/inner/file")).isEqualTo(Operation.CONTENT);
@@ -169,6 +173,68 @@ class RecoveryIT {
         for (ProtocolAdapter protocol : cluster.protocols())
             assertThatThrownBy(() -> read(protocol, shown + "open/file"), protocol.name())
                     .isNotNull();
+    }
+
+    private String putVersion(String key, String content) {
+        return s3.client()
+                .putObject(request -> request.bucket("versioned").key(key), RequestBody.fromString(content))
+                .versionId();
+    }
+
+    /** Deletes a version, or adds a delete marker if the id is null. */
+    private String deleteVersion(String key, String id) {
+        return s3.client()
+                .deleteObject(request -> request.bucket("versioned").key(key).versionId(id))
+                .versionId();
+    }
+
+    private void setVersioning(BucketVersioningStatus status) {
+        s3.client()
+                .putBucketVersioning(
+                        request -> request.bucket("versioned").versioningConfiguration(each -> each.status(status)));
+    }
+
+    @Test
+    void undeletedVersionIsCurrentIfItIsTheNewest() throws Exception {
+        s3.client().createBucket(request -> request.bucket("versioned"));
+        setVersioning(BucketVersioningStatus.ENABLED);
+        Map<String, String> oldest = new HashMap<>();
+        for (String key : List.of("dir/latest", "superseded", "all", "unmarked", "marked", "null", "null-all"))
+            oldest.put(key, putVersion(key, "old"));
+        for (String key : List.of("dir/latest", "superseded", "all")) deleteVersion(key, putVersion(key, "deleted"));
+        putVersion("superseded", "the newest");
+        for (String key : List.of("unmarked", "marked")) deleteVersion(key, deleteVersion(key, null));
+        setVersioning(BucketVersioningStatus.SUSPENDED);
+        for (String key : List.of("null", "null-all")) {
+            putVersion(key, "deleted");
+            deleteVersion(key, "null");
+        }
+        for (String key : List.of("all", "marked", "null-all")) deleteVersion(key, oldest.get(key));
+
+        shell("fs.undelete /buckets/versioned/dir/latest");
+        assertThat(s3.read("/buckets/versioned/dir/latest")).asString().isEqualTo("deleted");
+        shell("fs.undelete /buckets/versioned");
+
+        Map<String, String> current = Map.of(
+                "all",
+                "deleted",
+                "null",
+                "deleted",
+                "null-all",
+                "deleted",
+                "superseded",
+                "the newest",
+                "unmarked",
+                "old");
+        Map<String, Long> listed = new HashMap<>(Map.of("dir", FileClient.DIRECTORY));
+        for (Map.Entry<String, String> each : current.entrySet()) {
+            assertThat(s3.read("/buckets/versioned/" + each.getKey()))
+                    .asString()
+                    .as(each.getKey())
+                    .isEqualTo(each.getValue());
+            listed.put(each.getKey(), (long) each.getValue().length());
+        }
+        assertThat(s3.list("/buckets/versioned")).isEqualTo(listed);
     }
 
     @Test
