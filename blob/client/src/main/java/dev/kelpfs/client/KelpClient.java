@@ -118,6 +118,11 @@ public final class KelpClient implements AutoCloseable {
         return masters.assign(request);
     }
 
+    /** Makes every later assignment that finds no space ask the reclaimer before it fails. For servers that hold data. */
+    public void reclaimWith(SpaceReclaimer reclaimer) {
+        masters.reclaimWith(reclaimer);
+    }
+
     /**
      * Stores a file under a new id, in chunks if it is larger than {@link ClientOptions.Chunks#bytes}. If a volume
      * server fails or is overdue, the client switches to another id and tries to delete anything the first server stored.

@@ -93,6 +93,8 @@ final class MasterClient implements AutoCloseable {
     /** The last master that responded. Updated without locking; a stale value only costs one extra attempt. */
     private volatile @Nullable ServerAddress preferred;
 
+    private volatile SpaceReclaimer reclaimer = (request, failure, elapsed) -> false;
+
     /**
      * Creates a client.
      *
@@ -130,8 +132,7 @@ final class MasterClient implements AutoCloseable {
                 .setDataNode(placement.node())
                 .setWritableVolumeCount(placement.growth())
                 .build();
-        AssignResponse response =
-                hedge("assign", (master, limit) -> assign(master, request, limit), options.retryTimeout());
+        AssignResponse response = assignOrReclaim(request, (master, limit) -> assign(master, request, limit));
         String error = response.getError();
         if (!error.isEmpty())
             throw KelpException.rejected(
@@ -150,7 +151,31 @@ final class MasterClient implements AutoCloseable {
 
     /** Sends an assign request as it is, and returns the response even if it holds an error. */
     AssignResponse assign(AssignRequest request) throws KelpException {
-        return hedge("assign", (master, limit) -> stub(master, limit).assign(request), options.retryTimeout());
+        return assignOrReclaim(request, (master, limit) -> stub(master, limit).assign(request));
+    }
+
+    void reclaimWith(SpaceReclaimer reclaimer) {
+        this.reclaimer = reclaimer;
+    }
+
+    private AssignResponse assignOrReclaim(AssignRequest request, Call<AssignResponse> call) throws KelpException {
+        long startNanos = options.ticker().nanos();
+        while (true) {
+            try {
+                return hedge("assign", call, options.retryTimeout());
+            } catch (KelpException e) {
+                if (e.reason() != KelpException.Reason.NO_SPACE || !reclaim(request, e, startNanos)) throw e;
+            }
+        }
+    }
+
+    private boolean reclaim(AssignRequest request, KelpException failure, long startNanos) {
+        try {
+            return reclaimer.reclaim(request, failure, options.ticker().since(startNanos));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     ClusterSettings settings() throws KelpException {

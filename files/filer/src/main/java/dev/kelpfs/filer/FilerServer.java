@@ -20,6 +20,7 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.filer.http.ChunkProxy;
 import dev.kelpfs.filer.http.FilerRoutes;
 import dev.kelpfs.filer.http.HttpSettings;
+import dev.kelpfs.filer.recovery.BlockedWrites;
 import dev.kelpfs.filer.recovery.ClusterRecoveryData;
 import dev.kelpfs.filer.recovery.RecoveryTasks;
 import dev.kelpfs.filer.replication.FilerGroup;
@@ -212,6 +213,7 @@ public final class FilerServer {
                 new RestoredVersions(),
                 environment.clock());
         server.addComponent(new RecoveryTasks(recovery, log, members, environment.ticker()));
+        client.reclaimWith(new BlockedWrites(recovery, members, environment.ticker(), server.threads()));
         server.grpc(new RecoveryCalls(recovery, server.threads()));
         ChunkProxy proxy = server.addComponent(new ChunkProxy(
                 client,

@@ -11,12 +11,14 @@ import dev.kelpfs.wire.kelp.RetentionState;
 import dev.kelpfs.wire.master.VacuumVolumeRequest;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
 import dev.kelpfs.wire.master.VolumeListRequest;
+import dev.kelpfs.wire.master.VolumeListResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,10 +32,10 @@ final class Eviction {
     private static final long MILLIS_PER_VOLUME = 2;
 
     /** How long evicted data takes to be deleted and to show as garbage in the heartbeats. */
-    private static final Duration SETTLE_TIME = Duration.ofSeconds(15);
+    static final Duration SETTLE_TIME = Duration.ofSeconds(15);
 
     /** How long after an eviction the volumes that lack space are vacuumed ahead of the masters' schedule. */
-    private static final Duration VACUUM_PERIOD = Duration.ofMinutes(10);
+    static final Duration VACUUM_PERIOD = Duration.ofMinutes(10);
 
     private static final float MIN_GARBAGE = 0.02f;
 
@@ -58,20 +60,35 @@ final class Eviction {
     void check() throws NamespaceException, IOException {
         RecoveryStatus status = recovery.status(RecoveryStatusRequest.getDefaultInstance());
         RetentionState state = status.getState();
-        Duration sinceEviction = Duration.ofNanos(status.getNowNanos() - state.getEvictedAtNanos());
+        Duration sinceEviction = sinceEviction(status);
         boolean vacuums = sinceEviction.compareTo(VACUUM_PERIOD) < 0;
         if (state.getStrict() || (status.getHeldCount() == 0 && !vacuums)) return;
-        SpaceShortage shortage = SpaceShortage.of(
-                masters.callLeader(
-                        "volume listing", master -> master.volumeList(VolumeListRequest.getDefaultInstance())),
-                state.getReservePercent());
+        SpaceShortage shortage = SpaceShortage.of(listVolumes(masters), state.getReservePercent());
         interval = MIN_INTERVAL.plusMillis(MILLIS_PER_VOLUME
                 * shortage.slotsByCollection().values().stream()
                         .mapToLong(Long::longValue)
                         .sum());
         boolean freesSlots = evictBuckets(shortage, status);
-        if (!freesSlots && sinceEviction.compareTo(SETTLE_TIME) > 0) evictBytes(shortage);
-        if (vacuums) vacuum(shortage);
+        if (!freesSlots && sinceEviction.compareTo(SETTLE_TIME) > 0) evictBytes(recovery, shortage);
+        if (vacuums) vacuum(masters, shortage.pools());
+    }
+
+    static Duration sinceEviction(RecoveryStatus status) {
+        return Duration.ofNanos(status.getNowNanos() - status.getState().getEvictedAtNanos());
+    }
+
+    static VolumeListResponse listVolumes(KelpClient masters) throws IOException {
+        return masters.callLeader(
+                "volume listing", master -> master.volumeList(VolumeListRequest.getDefaultInstance()));
+    }
+
+    /** Evicts the data of a bucket, if it has been deleted and occupies slots. Returns whether there was any. */
+    static boolean evictIfDeleted(Recovery recovery, SpaceShortage shortage, String bucket)
+            throws NamespaceException, IOException {
+        return !bucket.isEmpty()
+                && shortage.slotsByCollection().containsKey(bucket)
+                && !recovery.hasBucket(bucket)
+                && recovery.evictBucket(bucket) > 0;
     }
 
     /** Evicts deleted buckets, which alone give slots back, and returns whether any are about to. */
@@ -86,17 +103,14 @@ final class Eviction {
         for (HeldUsage usage : status.getHeldList()) {
             String name = usage.getBucket();
             if (missing <= 0) break;
-            if (name.isEmpty()
-                    || !occupied.containsKey(name)
-                    || recovery.hasBucket(name)
-                    || recovery.evictBucket(name) == 0) continue;
+            if (!evictIfDeleted(recovery, shortage, name)) continue;
             evictedBuckets.put(name, status.getNowNanos());
             missing -= occupied.getOrDefault(name, 0L);
         }
         return !evictedBuckets.isEmpty();
     }
 
-    private void evictBytes(SpaceShortage shortage) throws NamespaceException, IOException {
+    static void evictBytes(Recovery recovery, SpaceShortage shortage) throws NamespaceException, IOException {
         // Pools share replicated volumes, so what one evicts may already be enough for the next.
         Set<VolumeId> relieved = new HashSet<>();
         for (SpaceShortage.Pool pool : shortage.pools()) {
@@ -106,13 +120,17 @@ final class Eviction {
         }
     }
 
-    /** Vacuums the volume with the most garbage, so that a check never waits for more than one. */
-    private void vacuum(SpaceShortage shortage) throws IOException {
-        Optional<VolumeInformationMessage> volume = shortage.pools().stream()
+    /**
+     * Vacuums the volume with the most garbage, so that a check never waits for more than one.
+     *
+     * @return false if none has enough
+     */
+    static boolean vacuum(KelpClient masters, List<SpaceShortage.Pool> pools) throws IOException {
+        Optional<VolumeInformationMessage> volume = pools.stream()
                 .flatMap(pool -> pool.volumes().stream())
                 .filter(each -> each.getDeletedByteCount() > each.getSize() * (double) MIN_GARBAGE)
                 .max(Comparator.comparingLong(VolumeInformationMessage::getDeletedByteCount));
-        if (volume.isEmpty()) return;
+        if (volume.isEmpty()) return false;
         VacuumVolumeRequest request = VacuumVolumeRequest.newBuilder()
                 .setVolumeId(volume.get().getId())
                 .setGarbageThreshold(MIN_GARBAGE)
@@ -121,5 +139,6 @@ final class Eviction {
                 "vacuum of volume " + volume.get().getId(),
                 master -> master.withDeadlineAfter(VACUUM_PERIOD.toSeconds(), TimeUnit.SECONDS)
                         .vacuumVolume(request));
+        return true;
     }
 }

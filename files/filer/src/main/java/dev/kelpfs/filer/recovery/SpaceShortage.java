@@ -1,6 +1,8 @@
 package dev.kelpfs.filer.recovery;
 
+import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.wire.master.AssignRequest;
 import dev.kelpfs.wire.master.DiskInfo;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
 import dev.kelpfs.wire.master.VolumeListResponse;
@@ -8,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -30,11 +33,7 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
     record Pool(List<VolumeInformationMessage> volumes, Set<VolumeId> ids, long bytes) {}
 
     static SpaceShortage of(VolumeListResponse list, int reservePercent) {
-        List<DiskInfo> disks = list.getTopologyInfo().getDataCenterInfosList().stream()
-                .flatMap(center -> center.getRackInfosList().stream())
-                .flatMap(rack -> rack.getDataNodeInfosList().stream())
-                .flatMap(node -> node.getDiskInfosMap().values().stream())
-                .toList();
+        List<DiskInfo> disks = disks(AssignRequest.getDefaultInstance(), list);
         List<Pool> pools = new ArrayList<>();
         Map<String, List<VolumeInformationMessage>> collections = new TreeMap<>();
         long maxSlots = 0;
@@ -46,11 +45,7 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
                     .forEach(volume -> collections
                             .computeIfAbsent(volume.getCollection(), _ -> new ArrayList<>())
                             .add(volume));
-            long missing = disk.getDiskTotalBytes() * reservePercent / 100 - disk.getDiskFreeBytes();
-            if (missing <= 0) continue;
-            Pool pool = pool(disk.getVolumeInfosList(), missing);
-            disk.getEcShardInfosList().forEach(shards -> pool.ids.add(new VolumeId(shards.getId())));
-            pools.add(pool);
+            lowDisk(disk, reservePercent).ifPresent(pools::add);
         }
         long slots = Math.max(0, Math.ceilDiv(maxSlots * reservePercent, 100) - freeSlots);
         Map<String, Long> slotsByCollection = new TreeMap<>();
@@ -65,6 +60,66 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
             if (slots > 0 && missing > 0) pools.add(pool(volumes, missing));
         });
         return new SpaceShortage(pools, slots, slotsByCollection);
+    }
+
+    /** Returns the shortage on the full disks among those that an assignment may use. It lacks one slot. */
+    static SpaceShortage blocking(AssignRequest request, VolumeListResponse list, int reservePercent) {
+        List<Pool> pools = new ArrayList<>();
+        Map<String, Long> slotsByCollection = new TreeMap<>();
+        for (DiskInfo disk : usableDisks(request, list)) {
+            Optional<Pool> low = lowDisk(disk, reservePercent);
+            low.ifPresent(pools::add);
+            if (low.isPresent() || disk.getFreeVolumeCount() <= 0)
+                disk.getVolumeInfosList()
+                        .forEach(volume -> slotsByCollection.merge(volume.getCollection(), 1L, Long::sum));
+        }
+        return new SpaceShortage(pools, 1, slotsByCollection);
+    }
+
+    /** Returns the volumes of an assignment's collection that have less than the reserve left. There may be none. */
+    static Pool fullVolumes(AssignRequest request, VolumeListResponse list, int reservePercent) {
+        long target = (list.getVolumeSizeLimitMb() << 20) * (100 - reservePercent) / 100;
+        Map<Integer, VolumeInformationMessage> full = new TreeMap<>();
+        usableDisks(request, list).stream()
+                .flatMap(disk -> disk.getVolumeInfosList().stream())
+                .filter(volume -> volume.getCollection().equals(request.getCollection()) && volume.getSize() > target)
+                .forEach(volume -> full.put(volume.getId(), volume));
+        return pool(
+                List.copyOf(full.values()),
+                full.values().stream()
+                        .mapToLong(volume -> volume.getSize() - target)
+                        .sum());
+    }
+
+    private static List<DiskInfo> usableDisks(AssignRequest request, VolumeListResponse list) {
+        DiskType type = new DiskType(request.getDiskType());
+        return disks(request, list).stream()
+                .filter(disk -> new DiskType(disk.getType()).equals(type))
+                .toList();
+    }
+
+    /** Returns the disks of all types in the location that a request names, if any. */
+    private static List<DiskInfo> disks(AssignRequest request, VolumeListResponse list) {
+        return list.getTopologyInfo().getDataCenterInfosList().stream()
+                .filter(center -> allows(request.getDataCenter(), center.getId()))
+                .flatMap(center -> center.getRackInfosList().stream())
+                .filter(rack -> allows(request.getRack(), rack.getId()))
+                .flatMap(rack -> rack.getDataNodeInfosList().stream())
+                .filter(node -> allows(request.getDataNode(), node.getId()))
+                .flatMap(node -> node.getDiskInfosMap().values().stream())
+                .toList();
+    }
+
+    private static boolean allows(String requested, String id) {
+        return requested.isEmpty() || requested.equals(id);
+    }
+
+    private static Optional<Pool> lowDisk(DiskInfo disk, int reservePercent) {
+        long missing = disk.getDiskTotalBytes() * reservePercent / 100 - disk.getDiskFreeBytes();
+        if (missing <= 0) return Optional.empty();
+        Pool pool = pool(disk.getVolumeInfosList(), missing);
+        disk.getEcShardInfosList().forEach(shards -> pool.ids.add(new VolumeId(shards.getId())));
+        return Optional.of(pool);
     }
 
     private static Pool pool(List<VolumeInformationMessage> volumes, long missing) {

@@ -2,6 +2,7 @@ package dev.kelpfs.filer.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.wire.master.AssignRequest;
 import dev.kelpfs.wire.master.DataCenterInfo;
 import dev.kelpfs.wire.master.DataNodeInfo;
 import dev.kelpfs.wire.master.DiskInfo;
@@ -9,12 +10,18 @@ import dev.kelpfs.wire.master.RackInfo;
 import dev.kelpfs.wire.master.TopologyInfo;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
 import dev.kelpfs.wire.master.VolumeListResponse;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SpaceShortageTest {
     private static final long MIB = 1 << 20;
 
     private static SpaceShortage shortage(long freeMib, long freeSlots, long volumeMib) {
+        return SpaceShortage.of(list(freeMib, freeSlots, volumeMib), 10);
+    }
+
+    private static VolumeListResponse list(long freeMib, long freeSlots, long volumeMib) {
         DiskInfo.Builder disk = DiskInfo.newBuilder()
                 .setDiskTotalBytes(1000 * MIB)
                 .setDiskFreeBytes(freeMib * MIB)
@@ -24,16 +31,14 @@ class SpaceShortageTest {
                         .setId(1)
                         .setSize(volumeMib * MIB)
                         .setDeletedByteCount(2 * MIB));
-        return SpaceShortage.of(
-                VolumeListResponse.newBuilder()
-                        .setVolumeSizeLimitMb(100)
-                        .setTopologyInfo(TopologyInfo.newBuilder()
-                                .addDataCenterInfos(DataCenterInfo.newBuilder()
-                                        .addRackInfos(RackInfo.newBuilder()
-                                                .addDataNodeInfos(DataNodeInfo.newBuilder()
-                                                        .putDiskInfos("", disk.build())))))
-                        .build(),
-                10);
+        return VolumeListResponse.newBuilder()
+                .setVolumeSizeLimitMb(100)
+                .setTopologyInfo(TopologyInfo.newBuilder()
+                        .addDataCenterInfos(DataCenterInfo.newBuilder()
+                                .addRackInfos(RackInfo.newBuilder()
+                                        .addDataNodeInfos(
+                                                DataNodeInfo.newBuilder().putDiskInfos("", disk.build())))))
+                .build();
     }
 
     @Test
@@ -51,5 +56,30 @@ class SpaceShortageTest {
         assertThat(shortage(500, 0, 99).pools())
                 .extracting(SpaceShortage.Pool::bytes)
                 .containsExactly(7 * MIB);
+    }
+
+    @Test
+    void onlyFullDisksThatAWriteMayUseBlockIt() {
+        AssignRequest any = AssignRequest.getDefaultInstance();
+        VolumeListResponse full = list(70, 0, 105);
+        assertThat(SpaceShortage.blocking(any, full, 10).slotsByCollection()).containsOnlyKeys("");
+        assertThat(SpaceShortage.blocking(any, full, 10).pools()).hasSize(1);
+        assertThat(SpaceShortage.blocking(any, list(500, 1, 105), 10).slotsByCollection())
+                .isEmpty();
+        assertThat(SpaceShortage.fullVolumes(any, full, 10).bytes()).isEqualTo(13 * MIB);
+        assertThat(SpaceShortage.fullVolumes(
+                                any.toBuilder().setCollection("other").build(), full, 10)
+                        .ids())
+                .isEmpty();
+        for (AssignRequest.Builder elsewhere : List.of(
+                any.toBuilder().setDiskType("ssd"),
+                any.toBuilder().setDataCenter("other"),
+                any.toBuilder().setRack("other"),
+                any.toBuilder().setDataNode("other"))) {
+            assertThat(SpaceShortage.blocking(elsewhere.build(), full, 10))
+                    .isEqualTo(new SpaceShortage(List.of(), 1, Map.of()));
+            assertThat(SpaceShortage.fullVolumes(elsewhere.build(), full, 10).ids())
+                    .isEmpty();
+        }
     }
 }
