@@ -8,6 +8,7 @@ import dev.kelpfs.admin.ServerRpc;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.filer.FileChunk;
+import dev.kelpfs.wire.filer.GetFilerConfigurationRequest;
 import dev.kelpfs.wire.kelp.ConfigureRetentionRequest;
 import dev.kelpfs.wire.kelp.DirectorySnapshot;
 import dev.kelpfs.wire.kelp.HeldChunks;
@@ -227,7 +228,19 @@ public final class RecoveryClient {
         stream("snapshot diff", stub -> stub.diffSnapshot(request), SnapshotDifferences::getDifferencesList, visitor);
     }
 
+    /** Sends a request that may take long, after checking that the filer responds. */
     private <A> A call(String operation, Duration timeout, Function<RecoveryGrpc.RecoveryBlockingStub, A> call)
+            throws ServerCallException {
+        admin.servers()
+                .filer(
+                        operation,
+                        filer,
+                        MasterRpc.SHORT_TIMEOUT,
+                        stub -> stub.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
+        return send(operation, timeout, call);
+    }
+
+    private <A> A send(String operation, Duration timeout, Function<RecoveryGrpc.RecoveryBlockingStub, A> call)
             throws ServerCallException {
         return admin.servers().call(operation, "filer", filer, timeout, RecoveryGrpc::newBlockingStub, call);
     }
@@ -247,7 +260,7 @@ public final class RecoveryClient {
             } finally {
                 context.detach(outer);
             }
-            while (call(operation, SCAN_TIMEOUT, _ -> messages.hasNext())) {
+            while (send(operation, SCAN_TIMEOUT, _ -> messages.hasNext())) {
                 for (T item : items.apply(messages.next())) visitor.visit(item);
             }
         }
