@@ -65,14 +65,26 @@ public final class EntryContent {
     }
 
     /**
-     * Returns a stored entry whose chunks name their encryption. Older gateways recorded it only in the attributes, which cannot tell the object's chunks from those that a writer adds later.
+     * Returns a stored entry whose chunks and attributes agree on its encryption. Older gateways recorded it only in the attributes, and older file protocols kept those attributes when they stored plain content. An entry that could be either is marked with {@link WriteAttributes#UNCERTAIN_KEY}.
+     *
+     * <p>Source: docs/design/buckets.md, Encryption.
      */
     public static Entry withSseTypes(Entry stored) {
         SSEType type = ContentAttributes.encryption(stored);
-        if (type == SSEType.NONE || !stored.getContent().isEmpty() || hasTypedChunk(stored)) return stored;
-        Entry.Builder typed = stored.toBuilder();
-        typed.getChunksBuilderList().forEach(chunk -> chunk.setSseType(type));
-        return typed.build();
+        boolean isEmpty = stored.getChunksCount() == 0 && stored.getContent().isEmpty();
+        if (type == SSEType.NONE || isEmpty || hasTypedChunk(stored)) return stored;
+        // The types that a recent gateway always writes can only be out of sight in a manifest.
+        boolean lacksTypes = ContentAttributes.hasRecentKey(stored)
+                && stored.getContent().isEmpty()
+                && stored.getChunksList().stream().noneMatch(FileChunk::getIsChunkManifest);
+        boolean isIdentified = ContentAttributes.identifiesContent(stored);
+        Entry.Builder shown = stored.toBuilder();
+        if (lacksTypes && !isIdentified)
+            return ContentAttributes.withoutEncryption(shown).build();
+        if (lacksTypes || !isIdentified)
+            shown.putExtended(WriteAttributes.UNCERTAIN_KEY, ByteString.copyFromUtf8("true"));
+        if (stored.getContent().isEmpty()) shown.getChunksBuilderList().forEach(chunk -> chunk.setSseType(type));
+        return shown.build();
     }
 
     /** Returns whether the content is encrypted with a customer's key (SSE-C), which only S3 requests can supply. */

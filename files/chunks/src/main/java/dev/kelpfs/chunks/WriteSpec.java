@@ -2,7 +2,9 @@ package dev.kelpfs.chunks;
 
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.Ttl;
+import dev.kelpfs.entry.ContentAttributes;
 import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.filer.SSEType;
 import java.util.Optional;
 
 /**
@@ -124,7 +126,8 @@ public record WriteSpec(
 
     /** Returns a copy for new data in a file, which must not reach a volume server in the clear if the file is encrypted. */
     public WriteSpec within(Entry file) {
-        if (!EntryContent.isConfidential(file)) return this;
+        // An empty object has no encrypted content yet, but what is added to it gets its encryption.
+        if (!EntryContent.isConfidential(file) && ContentAttributes.encryption(file) == SSEType.NONE) return this;
         return new WriteSpec(
                 mime, expectedBytes, offset, modifiedNanos, place, ttl, synced, chunkBytes, inlining, true);
     }

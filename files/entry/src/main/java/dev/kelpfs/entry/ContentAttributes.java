@@ -34,6 +34,11 @@ public final class ContentAttributes {
             "kelp-event-origin",
             "kelp-write-");
 
+    private static final List<String> ENCRYPTION_PREFIXES =
+            List.of("x-seaweedfs-sse-", "x-amz-server-side-encryption", "kelp-encrypted-parts");
+
+    private static final String ETAG = "Seaweed-X-Amz-ETag";
+
     /** What the writer of an object states about it. */
     private static final List<String> METADATA_PREFIXES = List.of(
             "content-encoding",
@@ -63,6 +68,24 @@ public final class ContentAttributes {
         }
         if (object.containsExtended(KMS_KEY)) return SSEType.SSE_KMS;
         return object.containsExtended(SERVER_KEY) ? SSEType.SSE_S3 : SSEType.NONE;
+    }
+
+    /** Returns whether an object was encrypted by a gateway that sets {@code sse_type} on chunks: older ones wrote neither a key commitment nor a list of parts. */
+    public static boolean hasRecentKey(Entry object) {
+        return object.containsExtended("Kelp-Encrypted-Parts")
+                || object.getExtendedOrDefault(KMS_KEY, object.getExtendedOrDefault(SERVER_KEY, ByteString.EMPTY))
+                        .toStringUtf8()
+                        .contains("\"keyCommitment\"");
+    }
+
+    /** Returns whether an object has an ETag or a write id. Kelp has always removed or renewed them when it changed the content. */
+    public static boolean identifiesContent(Entry object) {
+        return object.containsExtended(ETAG) || object.containsExtended(WriteAttributes.ID);
+    }
+
+    /** Removes the keys and the encryption settings. */
+    public static Entry.Builder withoutEncryption(Entry.Builder file) {
+        return remove(file, ENCRYPTION_PREFIXES);
     }
 
     /**

@@ -13,6 +13,9 @@ public final class SecretDirectories {
             .map(EntryPath::parse)
             .toList();
 
+    /** The file in which S3 gateways describe their keys. It is true only of its own cluster, so it is never synced or restored. */
+    public static final String KEY_SETTINGS = "/etc/s3/sse_settings";
+
     private SecretDirectories() {}
 
     /** Returns whether a path is a secret directory or is inside a secret directory. */

@@ -22,6 +22,10 @@ public final class WriteAttributes {
 
     /** On the target of a directory rename that takes several commits, until the last one. Identifies the source. */
     public static final String RENAME = "Kelp-Write-Rename";
+    /** On the source of such a rename: the target's path. It counts only while the target has {@link #RENAME}. */
+    public static final String RENAME_TARGET = "Kelp-Write-Rename-Target";
+    /** Shown on a file whose encryption attributes may have been left by earlier content, so that its key is withheld. */
+    public static final String UNCERTAIN_KEY = "Kelp-Write-Uncertain-Key";
 
     private WriteAttributes() {}
 

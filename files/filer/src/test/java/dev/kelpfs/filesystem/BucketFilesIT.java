@@ -496,6 +496,82 @@ class BucketFilesIT {
         assertThat(remote.find(to).orElseThrow().getExtendedMap()).doesNotContainKey(WriteAttributes.RENAME);
     }
 
+    @Test
+    void anInterruptedRenameKeepsNewerFilesAndAcceptsNoOtherTarget() throws IOException {
+        EntryPath home = in(Kind.SUSPENDED);
+        EntryPath from = home.child("from");
+        EntryPath to = home.child("to");
+        stored.change(List.of(from), changes -> {
+            for (int i = 0; i < 1010; i++)
+                changes.put(from.child("f" + i), blank(0640).build());
+            return from;
+        });
+        put(local, from.child("z"), "older");
+        cluster.setRules(filer, "{\"locations\":[{\"locationPrefix\":\"" + to + "/z\",\"readOnly\":true}]}");
+        assertThatIOException().isThrownBy(() -> local.rename(from, to, false)).withMessageContaining("only part");
+        cluster.setRules(filer, "{}");
+        put(remote, to.child("z"), "newer");
+
+        assertRejected(Reason.ALREADY_EXISTS, () -> remote.rename(from, to, false));
+        assertRejected(Reason.ALREADY_EXISTS, () -> local.rename(from, to, true));
+        assertThat(read(remote, to.child("z"))).isEqualTo("newer");
+        assertThat(read(remote, from.child("z"))).isEqualTo("older");
+
+        EntryPath other = home.child("other");
+        assertRejected(Reason.NOT_PERMITTED, () -> remote.rename(from, other, false));
+        local.rename(to, home.child("abandoned"), false);
+        remote.rename(from, other, false);
+        assertThat(read(remote, other.child("z"))).isEqualTo("older");
+        assertThat(remote.find(other).orElseThrow().getExtendedMap()).doesNotContainKey(WriteAttributes.RENAME_TARGET);
+    }
+
+    /** Returns an encrypted object without what only recent gateways write. */
+    private Entry.Builder asOfOlderGateway(EntryPath path) throws IOException {
+        Entry.Builder old = stored.find(path).orElseThrow().toBuilder().removeExtended(WriteAttributes.ID);
+        old.getChunksBuilderList().forEach(chunk -> chunk.clearSseType().clearSseMetadata());
+        String key = old.getExtendedOrThrow(ContentAttributes.SERVER_KEY).toStringUtf8();
+        return old.putExtended(ContentAttributes.SERVER_KEY, text(key.replace("keyCommitment", "unused")));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFileThatMayOrMayNotBeEncryptedCanOnlyBeReplaced(Side side) throws IOException {
+        FileTree files = files(side);
+        EntryPath path = in(Kind.ENCRYPTED).child("old");
+        put(local, path, SECRET);
+        Entry old = asOfOlderGateway(path).build();
+        stored.change(List.of(path), changes -> {
+            changes.put(path, old);
+            return path;
+        });
+
+        assertThatIOException().isThrownBy(() -> read(files, path)).withMessageContaining("cannot tell whether");
+        assertRejected(
+                Reason.NOT_PERMITTED,
+                () -> files.modify(path, EntryModification.newBuilder().setCutTo(5)));
+        assertThat(stored.find(path).orElseThrow().getChunksList()).isEqualTo(old.getChunksList());
+        put(files, path, "replaced");
+        assertThat(read(files, path)).isEqualTo("replaced");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anAppendToAnEmptyEncryptedObjectLeavesItsWriterEncrypted(Side side) throws IOException {
+        FileTree files = files(side);
+        EntryPath path = in(Kind.ENCRYPTED).child("f");
+        put(files, path, "");
+        configure(path.parent().parent(), _ -> {});
+        OpenFile file = open(files, path);
+        file.append(buffer(SECRET));
+        file.spill();
+        assertThat(file.uploaded().getChunksList()).isNotEmpty();
+        assertNoPlaintext(file.uploaded());
+        file.finish(path);
+
+        assertThat(read(files, path)).isEqualTo(SECRET);
+        assertNoPlaintext(stored.find(path).orElseThrow());
+    }
+
     /** Older gateways stored no type in the chunks, and small objects inline. */
     @ParameterizedTest
     @CsvSource({"LOCAL, false", "LOCAL, true", "REMOTE, false", "REMOTE, true"})
@@ -504,8 +580,7 @@ class BucketFilesIT {
         EntryPath home = in(Kind.ENCRYPTED);
         EntryPath path = home.child("old");
         put(local, path, SECRET);
-        Entry.Builder old = stored.find(path).orElseThrow().toBuilder().removeExtended(WriteAttributes.ID);
-        old.getChunksBuilderList().forEach(chunk -> chunk.clearSseType().clearSseMetadata());
+        Entry.Builder old = asOfOlderGateway(path).putExtended(StoredObject.ETAG, text("tag"));
         if (isInline)
             old.setContent(ByteString.readFrom(stored.open(old.getChunksList(), 0, SECRET.length())))
                     .clearChunks();

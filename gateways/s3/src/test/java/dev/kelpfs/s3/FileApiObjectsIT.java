@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.core.Md5;
 import dev.kelpfs.core.config.Configuration;
+import dev.kelpfs.entry.ContentAttributes;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filer.FilerConfig;
 import dev.kelpfs.filerclient.FilerException;
@@ -230,6 +231,77 @@ class FileApiObjectsIT {
                         .returns(true, FilerException::changedNothing);
             assertThat(other.files().find(path)).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"right", "wrong", ""})
+    void aPassphraseCreatesNoKeyAtStartupAndAFilerNeedsTheSameOne(String passphrase, TestDirectory directory)
+            throws Exception {
+        EntryPath key = EntryPath.parse("/etc/s3/sse_kek");
+        try (S3Cluster other = S3Cluster.startWithFiler(
+                        directory,
+                        EncryptionIT.ANNA,
+                        config -> config.with(
+                                FilerConfig.ENCRYPTION, new KeySource("", "", passphrase, Optional.empty())));
+                S3Client client = EncryptionIT.client(
+                        other.startGateway(config ->
+                                config.with(S3Config.ENCRYPTION, new KeySource("", "", "right", Optional.empty()))),
+                        1)) {
+            EntryPath settings = key.parent().child("sse_settings");
+            Await.until(
+                    "the gateway has recorded its settings",
+                    Duration.ofMinutes(1),
+                    () -> other.files().find(settings).isPresent());
+            assertThat(other.files().find(key)).isEmpty();
+            createEncrypted(client, "keys", "AES256");
+            Entry file = blank().setContent(ByteString.copyFromUtf8("content")).build();
+            if (passphrase.equals("right")) {
+                other.view().create(path("keys/f"), file);
+                assertThat(client.getObjectAsBytes(
+                                        request -> request.bucket("keys").key("f"))
+                                .asUtf8String())
+                        .isEqualTo("content");
+            } else {
+                assertThatExceptionOfType(FilerException.class)
+                        .isThrownBy(() -> other.view().create(path("keys/f"), file))
+                        .withMessageContaining("same s3.sse and kms settings");
+                assertThat(other.files().find(key)).isEmpty();
+            }
+        }
+    }
+
+    /** File protocols used to remove the ETag of the object that they replaced, but not its key. */
+    @Test
+    void aPlainFileWithTheKeyOfAnEarlierObjectIsNotDecrypted() throws IOException {
+        s3.createBucket(request -> request.bucket("stale"));
+        s3.putObject(
+                request -> request.bucket("stale").key("f").serverSideEncryption("AES256"),
+                RequestBody.fromString("old"));
+        EntryPath path = path("stale/f");
+        Entry old = cluster.files().find(path).orElseThrow();
+        assertThat(ContentAttributes.identifiesContent(old)).isTrue();
+        byte[] plain = {'n', 'e', 'w'};
+        Entry replaced = ContentAttributes.remove(old.toBuilder())
+                .clearContent()
+                .clearChunks()
+                .addChunks(cluster.files().storeChunk(path, plain, WriteSpec.of("", 3)))
+                .build();
+        cluster.files().change(List.of(path), changes -> {
+            changes.put(path, replaced);
+            return path;
+        });
+        FileTree view = cluster.view();
+
+        assertThat(view.text(view.find(path).orElseThrow())).isEqualTo("new");
+        assertThat(s3.getObjectAsBytes(request -> request.bucket("stale").key("f"))
+                        .asUtf8String())
+                .isEqualTo("new");
+        view.modify(
+                path,
+                EntryModification.newBuilder()
+                        .setAppendedAt(0)
+                        .addPieces(ContentPiece.newBuilder().setContent(ByteString.copyFromUtf8("er"))));
+        assertThat(view.text(view.find(path).orElseThrow())).isEqualTo("newer");
     }
 
     @Test

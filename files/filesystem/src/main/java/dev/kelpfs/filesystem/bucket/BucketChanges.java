@@ -279,12 +279,19 @@ final class BucketChanges implements Changes {
         return object;
     }
 
-    /** Moves an object that {@link #findObject} has returned, and leaves the directories at both paths as they are. */
-    void moveObject(EntryPath from, EntryPath to, Entry renamed, WriteOptions options) throws IOException {
+    /**
+     * Moves an object that {@link #findObject} has returned, and leaves the directories at both paths as they are.
+     *
+     * @param replaces whether an object at the target is replaced, rather than a reason to reject the move
+     */
+    void moveObject(EntryPath from, EntryPath to, Entry renamed, WriteOptions options, boolean replaces)
+            throws NamespaceException, IOException {
+        boolean exists = findObject(to).isPresent();
+        if (exists && !replaces) throw new NamespaceException(Reason.ALREADY_EXISTS, to);
         DeleteOptions deleting = DeleteOptions.DEFAULT.from(options.origin());
         FileChange target = change(to, view(to));
         // Otherwise the new file would count as a change to the old one.
-        if (findObject(to).isPresent()) target.delete(deleting);
+        if (exists) target.delete(deleting);
         target.write(renamed, options, true, Draft.NONE);
         change(from, view(from)).delete(deleting.keepingData());
     }

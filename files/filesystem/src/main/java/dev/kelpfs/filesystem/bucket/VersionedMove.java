@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A rename in a versioned bucket. As with S3's copy and delete, each file gets a new version under its new name and a delete marker under the old one, but both in one commit. A directory that is too large for one commit moves in batches. Until the last one its target names the source, so that repeating an interrupted rename completes it. Not thread-safe.
+ * A rename in a versioned bucket. As with S3's copy and delete, each file gets a new version under its new name and a delete marker under the old one, but both in one commit. A directory that is too large for one commit moves in batches. Until the last one the two directories name each other, so that repeating an interrupted rename completes it, and no other rename takes the rest. Not thread-safe.
  *
  * <p>Source: docs/design/buckets.md, Renames.
  */
@@ -150,10 +150,29 @@ final class VersionedMove {
                 return new Progress(source, Optional.empty());
             }
             Entry target = renamed(source).toBuilder()
-                    .putExtended(WriteAttributes.RENAME, identity(source))
+                    .putExtended(WriteAttributes.RENAME, identity(marked(source)))
                     .build();
             changes.create(to, target, writing());
             return new Progress(source, Optional.of(next.orElse(from)));
+        }
+
+        /** Records the target in the source, and returns the source as it is then. */
+        private Entry marked(Entry source) throws NamespaceException, IOException {
+            if (startedTarget(source).equals(Optional.of(to))) return source;
+            Entry marked = FolderEntry.of(source).directory().toBuilder()
+                    .putExtended(WriteAttributes.RENAME_TARGET, ByteString.copyFromUtf8(to.toString()))
+                    .build();
+            return changes.edit(from, _ -> marked, writing());
+        }
+
+        /** Rejects a source of which a part has moved elsewhere, for as long as that directory waits for the rest. */
+        private void requireNoOtherTarget(Entry source) throws NamespaceException, IOException {
+            Optional<EntryPath> other = startedTarget(source).filter(path -> !path.equals(to));
+            if (other.isPresent() && isTargetOf(source, files.find(other.get())))
+                throw new NamespaceException(
+                        Reason.NOT_PERMITTED,
+                        from + " is being moved to " + other.get() + "; finish that rename first, or rename "
+                                + other.get() + " to abandon it");
         }
 
         private Entry source() throws NamespaceException, IOException {
@@ -162,9 +181,9 @@ final class VersionedMove {
 
         private void requireTarget(Entry source) throws NamespaceException, IOException {
             if (!options.createsParents()) changes.requireParents(to, Parents.REQUIRED);
+            requireNoOtherTarget(source);
             Optional<Entry> target = changes.find(to);
-            if (target.map(entry -> entry.getExtendedMap().get(WriteAttributes.RENAME))
-                    .equals(Optional.of(identity(source)))) return;
+            if (isTargetOf(source, target)) return;
             options.target().check(target);
             if (target.isEmpty()) return;
             if (!options.replaces()) throw new NamespaceException(Reason.ALREADY_EXISTS, to);
@@ -216,8 +235,11 @@ final class VersionedMove {
             // Directories first, so that the files are applied together and their copies are ordered at once.
             for (Map.Entry<EntryPath, Entry> each : directories.entrySet())
                 changes.create(each.getKey().moved(from, to), renamed(each.getValue()), writing());
+            // A target directory was empty when the rename began, so an object in it was written since.
+            boolean replaces = directories.isEmpty();
             for (Map.Entry<EntryPath, Entry> each : objects.entrySet())
-                changes.moveObject(each.getKey(), each.getKey().moved(from, to), renamed(each.getValue()), writing());
+                changes.moveObject(
+                        each.getKey(), each.getKey().moved(from, to), renamed(each.getValue()), writing(), replaces);
             changes.flush();
             for (EntryPath directory : walked) {
                 if (isEmpty(directory)) changes.delete(directory, DeleteOptions.DEFAULT.from(options.origin()), false);
@@ -231,6 +253,16 @@ final class VersionedMove {
         return WriteOptions.DEFAULT.complete().from(options.origin());
     }
 
+    private static Optional<EntryPath> startedTarget(Entry source) {
+        return Optional.ofNullable(source.getExtendedMap().get(WriteAttributes.RENAME_TARGET))
+                .map(path -> EntryPath.parseStored(path.toStringUtf8()));
+    }
+
+    private boolean isTargetOf(Entry source, Optional<Entry> target) {
+        return target.map(entry -> entry.getExtendedMap().get(WriteAttributes.RENAME))
+                .equals(Optional.of(identity(source)));
+    }
+
     /** Tells the source from a directory that takes its name later. */
     private ByteString identity(Entry source) {
         return ByteString.copyFromUtf8(
@@ -241,7 +273,11 @@ final class VersionedMove {
         Entry.Builder next = (EntryMode.isDirectory(entry)
                         ? FolderEntry.of(entry).directory()
                         : entry)
-                .toBuilder().clearHardLinkId().clearHardLinkCounter().removeExtended(WriteAttributes.RENAME);
+                .toBuilder()
+                        .clearHardLinkId()
+                        .clearHardLinkCounter()
+                        .removeExtended(WriteAttributes.RENAME)
+                        .removeExtended(WriteAttributes.RENAME_TARGET);
         next.getAttributesBuilder().setCtime(now.getEpochSecond()).setCtimeNs(now.getNano());
         return next.build();
     }

@@ -2,6 +2,7 @@ package dev.kelpfs.filesystem.encryption;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.SecretDirectories;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.object.ObjectError;
 import dev.kelpfs.wire.filer.Entry;
@@ -14,17 +15,17 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * The file in which S3 gateways tell the filers which keys they use, since both encrypt objects but each has its own configuration. It holds no secret. Thread-safe.
+ * The file in which S3 gateways tell the filers which keys they use, since both encrypt objects but each has its own configuration. It holds no key. Thread-safe.
  *
  * <pre>
- * key=stored   or the fingerprint of a configured server key
+ * key=stored   or stored-protected:CHECK with a passphrase, or the fingerprint of a configured server key
  * kms=false    whether a KMS is configured
  * </pre>
  *
  * <p>Source: docs/design/buckets.md, Encryption.
  */
 final class GatewayKeySettings {
-    private static final EntryPath FILE = EntryPath.parse("/etc/s3/sse_settings");
+    private static final EntryPath FILE = EntryPath.parse(SecretDirectories.KEY_SETTINGS);
     private static final int FILE_MODE = 0600;
 
     private final FileTree files;

@@ -6,6 +6,7 @@ import dev.kelpfs.chunks.DecryptingStream;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.chunks.VisibleChunks;
 import dev.kelpfs.entry.ContentAttributes;
+import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.RangeSource;
 import dev.kelpfs.filesystem.kms.KeyManagement;
@@ -144,7 +145,7 @@ public final class ObjectKeys {
      * @param customerKey the verified key of an object that was encrypted with one
      */
     public RangeSource read(Optional<byte[]> customerKey, Entry object) throws IOException {
-        if (isPlain(object)) return (from, count) -> files.open(object, from, count);
+        if (isPlain(EntryContent.withSseTypes(object))) return (from, count) -> files.open(object, from, count);
         if (EntryContent.size(object) == 0) return (from, count) -> InputStream.nullInputStream();
         // Unwrap the key before the response starts, so that a missing key yields a proper error response.
         byte[] key = customerKey.isPresent() ? customerKey.get() : keyOf(object);
@@ -181,6 +182,10 @@ public final class ObjectKeys {
                 throw ObjectError.ACCESS_DENIED.failure(EncryptedContentException.REASON);
             Entry object = objects.apply(chunk);
             if (isPlain(object)) throw new IOException("the key of " + object.getName() + " is missing from its entry");
+            if (object.containsExtended(WriteAttributes.UNCERTAIN_KEY))
+                throw ObjectError.ACCESS_DENIED.failure(
+                        "cannot tell whether the file is encrypted, because its key may belong to earlier content;"
+                                + " download it through S3, check it, and upload it again");
             if (!objectKeys.containsKey(object)) objectKeys.put(object, keyOf(object));
             Segment whole = Segment.ofChunk(object, chunk);
             long offset = whole.offset() + extent.start() - whole.start();

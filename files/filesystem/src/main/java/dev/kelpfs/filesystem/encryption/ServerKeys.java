@@ -40,6 +40,8 @@ final class ServerKeys {
     private static final int FILE_MODE = 0600;
     /** Describes whichever key the filer stores. */
     private static final String STORED = "stored";
+    /** Like {@link #STORED}, with a passphrase. Random bytes that are wrapped with it follow, so that it can be checked. */
+    private static final String PROTECTED = "stored-protected:";
 
     private static final String KEY_ID = "sse-s3-key-1";
     /** ID prefix for named keys, which are derived from the server key. */
@@ -75,19 +77,33 @@ final class ServerKeys {
         return new ObjectKey(key, KeyRecord.ofServer(id, sealed, nonce, associated));
     }
 
-    /** Describes the server key without revealing it. A key that needs a passphrase is created, because a filer without the passphrase would store an unprotected one. */
+    /** Describes the server key without revealing it. Never creates one, which would displace a key that is about to be restored. */
     String describe() throws IOException {
         if (isConfigured()) return fingerprint(keys(false).getFirst());
-        if (!source.passphrase().isEmpty()) keys(true);
-        return STORED;
+        return source.passphrase().isEmpty() ? STORED : PROTECTED + wrapped(bytes(Aes.KEY_BYTES));
     }
 
     /** Returns whether new objects get the key that another server has {@linkplain #describe described}. */
     boolean matches(String described) throws IOException {
         Optional<String> own = keys(false).stream().findFirst().map(ServerKeys::fingerprint);
-        if (!described.equals(STORED)) return own.equals(Optional.of(described));
-        if (own.isEmpty()) return source.passphrase().isEmpty();
-        return !isConfigured() || stored().map(ServerKeys::fingerprint).equals(own);
+        boolean isProtected = described.startsWith(PROTECTED);
+        if (!isProtected && !described.equals(STORED)) return own.equals(Optional.of(described));
+        if (own.isPresent())
+            return !isConfigured() || stored().map(ServerKeys::fingerprint).equals(own);
+        // This server would create the key, and must protect it as the other one would.
+        return isProtected
+                ? canUnwrap(described.substring(PROTECTED.length()))
+                : source.passphrase().isEmpty();
+    }
+
+    private boolean canUnwrap(String text) {
+        if (source.passphrase().isEmpty()) return false;
+        try {
+            unwrapped(Base64.getDecoder().decode(text));
+            return true;
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            return false;
+        }
     }
 
     private boolean isConfigured() {

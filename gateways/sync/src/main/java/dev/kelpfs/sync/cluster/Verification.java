@@ -1,6 +1,7 @@
 package dev.kelpfs.sync.cluster;
 
 import dev.kelpfs.entry.EntryName;
+import dev.kelpfs.entry.SecretDirectories;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.sync.cluster.Difference.Kind;
@@ -110,6 +111,7 @@ public final class Verification {
 
     private void compareEntries(String directoryA, Entry entryA, String directoryB, Entry entryB) throws IOException {
         String path = child(directoryA, entryA);
+        if (path.equals(SecretDirectories.KEY_SETTINGS)) return;
         if (entryA.getIsDirectory() != entryB.getIsDirectory()) {
             reportUnmatched(Kind.MISSING, a.filer, directoryA, entryA);
             reportUnmatched(Kind.ONLY_IN_B, b.filer, directoryB, entryB);
@@ -128,6 +130,7 @@ public final class Verification {
     private void reportUnmatched(Kind kind, FilerClient filer, String directory, Entry entry) throws IOException {
         if (kind == Kind.ONLY_IN_B && isOneWay) return;
         String path = child(directory, entry);
+        if (path.equals(SecretDirectories.KEY_SETTINGS)) return;
         if (path.equals(SYSTEM) || (!entry.getIsDirectory() && isRecent(entry))) return;
         Optional<Entry> present = Optional.of(entry);
         recordDifference(

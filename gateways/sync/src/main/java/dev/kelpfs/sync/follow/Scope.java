@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * The part of a filer's namespace that is followed: everything below a directory, minus the contents of excluded
- * subdirectories. Incomplete S3 uploads are never in scope. Immutable.
+ * subdirectories. Incomplete S3 uploads and the S3 gateways' key settings are never in scope. Immutable.
  *
  * @param directory absolute path; "/" for everything
  * @param excluded absolute paths of directories whose contents are skipped
@@ -68,7 +68,7 @@ public record Scope(String directory, List<String> excluded, String buckets) {
     }
 
     boolean contains(String path) {
-        if (path.equals(SYSTEM) || isBelow(path, SYSTEM)) return false;
+        if (path.equals(SYSTEM) || isBelow(path, SYSTEM) || path.equals(SecretDirectories.KEY_SETTINGS)) return false;
         return isBelow(path, directory) && excluded.stream().noneMatch(each -> isBelow(path, each)) && !isUpload(path);
     }
 

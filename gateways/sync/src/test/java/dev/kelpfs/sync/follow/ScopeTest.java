@@ -29,6 +29,13 @@ class ScopeTest {
     }
 
     @Test
+    void theServerKeyIsInScopeButTheKeySettingsAreNot() {
+        Scope all = new Scope("/", List.of(), "/buckets");
+        assertThat(all.contains("/etc/s3/sse_kek")).isTrue();
+        assertThat(all.contains("/etc/s3/sse_settings")).isFalse();
+    }
+
+    @Test
     void renameAcrossScopeBecomesCreateOrDelete() {
         assertThat(restricted("/buckets/x", "/elsewhere")).hasValueSatisfying(change -> {
             assertThat(change.before().orElseThrow().path()).isEqualTo("/buckets/x/f");

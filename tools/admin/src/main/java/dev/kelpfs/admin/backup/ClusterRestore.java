@@ -12,6 +12,7 @@ import dev.kelpfs.core.Polling;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.entry.SecretDirectories;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
@@ -247,6 +248,7 @@ public final class ClusterRestore {
     private void create(FullEntry record, boolean isResumed) throws IOException {
         List<FileChunk> chunks = record.getEntry().getChunksList();
         String path = path(record);
+        if (path.equals(SecretDirectories.KEY_SETTINGS)) return;
         boolean hasData = saved.hasAll(chunks);
         // Very large files store their chunk lists in manifest chunks, which could not be read until now.
         if (hasData && chunks.stream().anyMatch(FileChunk::getIsChunkManifest)) {

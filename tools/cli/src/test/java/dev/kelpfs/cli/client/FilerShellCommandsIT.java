@@ -495,6 +495,18 @@ class FilerShellCommandsIT {
     }
 
     @Test
+    void metaLoadSkipsTheKeySettings() throws Exception {
+        store("/etc/s3/sse_settings", new byte[1]);
+        String file = directory.resolve("settings.meta.gz").toString();
+        runOk("fs.meta.save -o=" + file + " /etc/s3");
+        filer.delete("/etc/s3", "sse_settings", false);
+
+        runOk("fs.meta.load -v=false " + file);
+
+        assertThat(filer.find("/etc/s3/sse_settings")).isEmpty();
+    }
+
+    @Test
     void obfuscatedMetadataHidesNames() throws Exception {
         store("/private/letter to anna.txt", new byte[3_000]);
         store("/private/letter to anna.doc", new byte[3_000]);

@@ -73,6 +73,7 @@ class InterruptedRestoreIT {
                 store(from, "/a", "");
                 store(from, "/deleted", "");
                 store(from, "/etc/later", "");
+                store(from, "/etc/s3/sse_settings", "");
                 save(backup, old, from);
                 to.create(CreateEntryRequest.newBuilder()
                         .setDirectory("/etc/later")
@@ -100,6 +101,9 @@ class InterruptedRestoreIT {
                         .build());
                 assertThat(restoreUntilCall(0, backup, next, to)).isTrue();
                 assertThat(content(to, "/etc/later")).isEqualTo("content of /etc/later");
+                assertThat(to.find("/etc/s3/sse_settings"))
+                        .as("it describes the old cluster's gateways")
+                        .isEmpty();
                 assertThat(to.find("/deleted")).as("its data was deleted").isEmpty();
                 assertThat(to.find("/a").orElseThrow().getAttributes().getUid()).isEqualTo(77);
 

@@ -21,6 +21,7 @@ import dev.kelpfs.sync.backup.LocalSink;
 import dev.kelpfs.sync.cluster.ClusterSync;
 import dev.kelpfs.sync.cluster.ClusterSync.Limits;
 import dev.kelpfs.sync.cluster.ClusterSync.Side;
+import dev.kelpfs.sync.cluster.Verification;
 import dev.kelpfs.sync.follow.DesiredState;
 import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.sync.follow.ReportFiles;
@@ -43,6 +44,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -308,6 +310,17 @@ class SyncedBucketsIT {
                 }
             }
         }
+        b.filer.delete("/etc/s3", "sse_settings", false);
+        List<String> different = new ArrayList<>();
+        new Verification(
+                        new Verification.Side(a.filer, "/etc/s3"),
+                        new Verification.Side(b.filer, "/etc/s3"),
+                        true,
+                        Long.MAX_VALUE,
+                        difference -> different.add(difference.path()))
+                .run();
+        assertThat(a.filer.find("/etc/s3/sse_settings")).isPresent();
+        assertThat(different).as("each cluster has its own").doesNotContain("/etc/s3/sse_settings");
     }
 
     /** Rewrapping changes neither the content nor the modification time. */

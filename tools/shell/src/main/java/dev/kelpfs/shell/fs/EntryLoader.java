@@ -6,6 +6,7 @@ import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.admin.files.MetadataFile;
 import dev.kelpfs.admin.files.RecoveryClient;
+import dev.kelpfs.entry.SecretDirectories;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.shell.command.CommandRun;
@@ -76,6 +77,7 @@ final class EntryLoader {
                 Entry entry = record.getEntry().toBuilder()
                         .setName(record.getEntry().getName().replace('/', 'x'))
                         .build();
+                if (EntryWalk.join(record.getDir(), entry.getName()).equals(SecretDirectories.KEY_SETTINGS)) return;
                 int permitCount = entry.getIsDirectory() ? concurrency : 1;
                 permits.acquireUninterruptibly(permitCount);
                 threads.execute(() -> {
