@@ -48,7 +48,8 @@ class PlacedChunkStore implements ChunkStore {
         return put(chunk, placement, filer.assign(path, placement));
     }
 
-    private FileId put(StoredForm chunk, Placement placement, AssignedData first) throws IOException {
+    /** Stores a chunk, starting with the given assignment. */
+    FileId put(StoredForm chunk, Placement placement, AssignedData first) throws IOException {
         NewFile plain = NewFile.of(chunk.bytes());
         NewFile file = chunk.gzipped() ? plain.gzipped() : plain;
         NewFile sent = chunk.synced() || first.getSynced() ? file.synced() : file;

@@ -27,11 +27,11 @@ final class VolumeChunkStore extends PlacedChunkStore {
     }
 
     @Override
-    public FileId put(StoredForm chunk, Placement placement) throws IOException {
+    FileId put(StoredForm chunk, Placement placement, AssignedData assigned) throws IOException {
         List<Location> servers = client.locate(volume);
         if (servers.isEmpty()) throw new IOException("no server has volume " + volume);
         // Keys are unique cluster-wide, so a key assigned for another volume is also unused in this one.
-        AssignedData assigned = filer.assign(path, placement);
+
         FileId free = FileId.parse(assigned.getPlace().getFileId());
         FileId id = new FileId(volume, free.key(), free.cookie());
         NewFile file = NewFile.of(chunk.bytes());
