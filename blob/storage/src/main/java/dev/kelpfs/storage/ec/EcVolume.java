@@ -123,7 +123,7 @@ public final class EcVolume {
         return journal.digest();
     }
 
-    /** Records whether the volume was decoded or encoded again while this server was away, so that these shards are stale. */
+    /** Records whether the volume was decoded or encoded again while this server was down, so that these shards are stale. */
     public void setSuperseded(boolean isSuperseded) {
         superseded = isSuperseded;
     }

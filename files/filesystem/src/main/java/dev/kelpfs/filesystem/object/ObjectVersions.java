@@ -251,7 +251,7 @@ public final class ObjectVersions {
         return version.build();
     }
 
-    /** Records when a version became noncurrent, for lifecycle rules. A draft is finished, since nobody can continue it. */
+    /** Records when a version became noncurrent, for lifecycle rules. A draft is finished, since no writer can resume it. */
     private static void demote(
             Changes changes, Entry bucket, KeyLocation location, Optional<StoredObject> previous, long nanos)
             throws IOException {
