@@ -15,6 +15,8 @@ import dev.kelpfs.flags.SettingTable;
 import dev.kelpfs.flags.Settings;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.identity.action.IamApi;
+import dev.kelpfs.identity.ldap.LdapDirectory;
+import dev.kelpfs.identity.ldap.LdapSection;
 import dev.kelpfs.s3.lifecycle.LifecycleRun;
 import dev.kelpfs.s3.monitoring.AuditSettings;
 import dev.kelpfs.s3.notification.EventTarget;
@@ -41,6 +43,10 @@ public final class S3Config extends ServerConfig<S3Config> {
 
     /** The key source for server-side encryption. */
     public static final Setting<KeySource> ENCRYPTION = TABLE.value(KeySource.FILER);
+
+    /** The directory whose users can request sessions. */
+    public static final Setting<Optional<LdapDirectory>> LDAP =
+            TABLE.of(source -> LdapSection.read(source.configuration(), source.files()));
 
     /** The buckets to create at startup if missing. */
     public static final Setting<List<String>> BUCKETS = TABLE.value(List.of());

@@ -341,13 +341,14 @@ public final class S3Server implements AutoCloseable {
         IamApi.Access iamAccess = config.get(S3Config.IAM);
         if (iamAccess == IamApi.Access.NONE) return Optional.empty();
         IamApi api = new IamApi(
-                files,
-                identities,
-                environment.clock(),
-                environment.random(),
-                iamAccess == IamApi.Access.READS,
-                S3Operation::kindOf,
-                new ProviderTokens(WebDocuments.online(), environment.clock()));
+                        files,
+                        identities,
+                        environment.clock(),
+                        environment.random(),
+                        iamAccess == IamApi.Access.READS,
+                        S3Operation::kindOf,
+                        new ProviderTokens(WebDocuments.online(), environment.clock()))
+                .withLdap(config.get(S3Config.LDAP));
         return Optional.of(new IamCalls(api, new TopicCalls(topics), authenticator, access, environment.clock()));
     }
 

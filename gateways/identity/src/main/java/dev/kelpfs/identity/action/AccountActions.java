@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import com.google.protobuf.Message;
 import dev.kelpfs.identity.ActionKind;
+import dev.kelpfs.identity.ldap.LdapDirectory;
 import dev.kelpfs.identity.protocol.ResponseDocument;
 import dev.kelpfs.identity.protocol.Service;
 import dev.kelpfs.identity.provider.ProviderTokens;
@@ -40,7 +41,8 @@ final class AccountActions {
             InstantSource clock,
             CredentialGenerator newKeys,
             Function<String, Optional<ActionKind>> kinds,
-            ProviderTokens tokens) {}
+            ProviderTokens tokens,
+            Optional<LdapDirectory> directory) {}
 
     AccountActions(IamFiles files, Dependencies dependencies) {
         this.files = files;
@@ -72,6 +74,7 @@ final class AccountActions {
                 entry("GetCallerIdentity", sessions::callerIdentity),
                 entry("AssumeRole", sessions::assumeRole),
                 entry("AssumeRoleWithWebIdentity", web::assumeRole),
+                entry("AssumeRoleWithLDAPIdentity", new LdapIdentities(sessions, dependencies.directory)::assumeRole),
                 entry("GetSessionToken", sessions::sessionToken),
                 entry("GetFederationToken", sessions::federationToken));
     }

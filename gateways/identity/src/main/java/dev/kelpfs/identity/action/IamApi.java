@@ -4,6 +4,7 @@ import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.identity.ActionKind;
 import dev.kelpfs.identity.Identity;
 import dev.kelpfs.identity.Principal;
+import dev.kelpfs.identity.ldap.LdapDirectory;
 import dev.kelpfs.identity.policy.Policy.Decision;
 import dev.kelpfs.identity.policy.PolicyRequest;
 import dev.kelpfs.identity.protocol.IamError;
@@ -74,10 +75,31 @@ public final class IamApi {
             boolean isReadOnly,
             Function<String, Optional<ActionKind>> kinds,
             ProviderTokens tokens) {
+        this(
+                tree,
+                isReadOnly,
+                new AccountActions.Dependencies(
+                        identities, clock, new CredentialGenerator(random), kinds, tokens, Optional.empty()));
+    }
+
+    private IamApi(FileTree tree, boolean isReadOnly, AccountActions.Dependencies dependencies) {
         this.tree = tree;
         this.isReadOnly = isReadOnly;
-        this.dependencies =
-                new AccountActions.Dependencies(identities, clock, new CredentialGenerator(random), kinds, tokens);
+        this.dependencies = dependencies;
+    }
+
+    /** Returns a copy that serves {@code AssumeRoleWithLDAPIdentity} if there is a directory. */
+    public IamApi withLdap(Optional<LdapDirectory> directory) {
+        return new IamApi(
+                tree,
+                isReadOnly,
+                new AccountActions.Dependencies(
+                        dependencies.identities(),
+                        dependencies.clock(),
+                        dependencies.newKeys(),
+                        dependencies.kinds(),
+                        dependencies.tokens(),
+                        directory));
     }
 
     private AccountActions of(Call call) {

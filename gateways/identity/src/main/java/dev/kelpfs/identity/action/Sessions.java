@@ -52,6 +52,12 @@ final class Sessions {
         return call.userName().equals(AccountName.ROOT) ? "root" : call.userName();
     }
 
+    /** Derives a session name from an external user name, replacing characters that are not allowed. */
+    static String nameOf(String user) {
+        String name = user.replaceAll("[^\\w+=,.@-]", "-").replaceFirst("^\\.", "-");
+        return name.substring(0, Math.min(MAX_NAME_LENGTH, name.length()));
+    }
+
     private static RuntimeException unsigned() {
         return IamError.MISSING_AUTHENTICATION_TOKEN.failure("this call must be signed with an access key");
     }

@@ -53,7 +53,8 @@ final class WebIdentities {
         Claims claims = claims(form.required("WebIdentityToken"));
         IamSession.Builder session = IamSession.newBuilder()
                 .setProvider(providers.arn(claims.provider().name()))
-                .setName(form.optionalName("RoleSessionName", MAX_NAME_LENGTH).orElseGet(() -> name(claims.subject())))
+                .setName(form.optionalName("RoleSessionName", MAX_NAME_LENGTH)
+                        .orElseGet(() -> Sessions.nameOf(claims.subject())))
                 .addAllTags(tags(claims))
                 .addAllTransitiveTags(transitive(claims));
         Map<String, List<String>> keys = keys(claims);
@@ -98,12 +99,6 @@ final class WebIdentities {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
-    }
-
-    /** Derives a default session name from the subject, replacing characters that are not allowed. */
-    private static String name(String subject) {
-        String name = subject.replaceAll("[^\\w+=,.@-]", "-").replaceFirst("^\\.", "-");
-        return name.substring(0, Math.min(MAX_NAME_LENGTH, name.length()));
     }
 
     /** Returns a token's condition keys by lowercase name, such as {@code id.example.com/path:sub}. */

@@ -4,6 +4,7 @@ import dev.kelpfs.console.ProviderLogin;
 import dev.kelpfs.core.config.KnownKeys;
 import dev.kelpfs.core.tls.TlsSettings;
 import dev.kelpfs.filer.FilerKeys;
+import dev.kelpfs.identity.ldap.LdapSection;
 import dev.kelpfs.master.MasterConfig;
 import dev.kelpfs.s3.S3Keys;
 import dev.kelpfs.serving.SecuritySettings;
@@ -26,6 +27,7 @@ public final class ConfigurationKeys {
             SinkSettings.KEYS,
             NotificationSettings.KEYS,
             ProviderLogin.KEYS,
+            LdapSection.KEYS,
             UnreadKeys.ALL));
 
     private ConfigurationKeys() {}
