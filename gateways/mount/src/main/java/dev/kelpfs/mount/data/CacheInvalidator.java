@@ -244,7 +244,7 @@ public final class CacheInvalidator implements AutoCloseable {
             return;
         }
         Optional<OpenInode> open = files.find(node);
-        if (open.isPresent()) refresh(open.get(), node, entry, seen);
+        if (open.isPresent()) refresh(open.get(), node);
         mount.freshness().recordRemoteChange(node);
         node.expire(mount.ticker().nanos());
         long stamp = ContentStamp.of(entry);
@@ -256,19 +256,10 @@ public final class CacheInvalidator implements AutoCloseable {
         kernel.invalidateContent(node.id());
     }
 
-    /**
-     * Refreshes an open file after a change event.
-     *
-     * @param reported the entry from the event, which may predate local commits
-     */
-    private void refresh(OpenInode file, Inode node, Entry reported, FileAttributes seen) throws IOException {
-        Freshness.Mark mark = mount.freshness().mark();
-        if (!mount.freshness().hasRecentLocalChange(node)) {
-            file.refresh(reported, seen, mark);
-            if (!mount.freshness().isChangedSince(node, mark)) return;
-        }
+    /** Refreshes an open file from the filer, because the entry in a late event can be older than the open file. */
+    private void refresh(OpenInode file, Inode node) throws IOException {
         for (int i = 0; i < MAX_REFRESH_ATTEMPTS && !file.hasChanges(); i++) {
-            mark = mount.freshness().mark();
+            Freshness.Mark mark = mount.freshness().mark();
             Optional<Entry> current = mount.find(node);
             if (current.isEmpty()) return;
             file.refresh(current.get(), mount.attributes().of(current.get()), mark);

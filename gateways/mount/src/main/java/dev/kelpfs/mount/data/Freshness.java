@@ -45,11 +45,11 @@ public final class Freshness {
     /**
      * Creates a tracker.
      *
-     * @param longTtlNanos how long responses are cached while the change subscription is active
+     * @param longTtlNanos how long responses are cached while the change subscription is active; 0 disables caching
      */
     public Freshness(Ticker ticker, long longTtlNanos) {
         this.ticker = ticker;
-        this.longTtlNanos = Math.max(SHORT_TTL_NANOS, longTtlNanos);
+        this.longTtlNanos = longTtlNanos;
     }
 
     /** Returns a mark for detecting concurrent changes. Call this before sending a request to the filer. */
@@ -62,7 +62,7 @@ public final class Freshness {
      * invalidates the update.
      */
     public long validNanos(Mark mark) {
-        return isCurrent(mark) ? longTtlNanos : SHORT_TTL_NANOS;
+        return isCurrent(mark) ? longTtlNanos : Math.min(longTtlNanos, SHORT_TTL_NANOS);
     }
 
     /** Returns whether no other client has changed anything since the mark. */
@@ -87,22 +87,16 @@ public final class Freshness {
     }
 
     /**
-     * Returns whether a node was changed locally in the last few seconds, in which case change events may be older than
-     * the local state.
-     */
-    boolean hasRecentLocalChange(Inode node) {
-        return localChanges.has(node.id());
-    }
-
-    /**
-     * Applies a filer response to a node, unless the node has changed since the mark.
+     * Applies a filer response to a node, unless this mount has changed the node since the mark. A response that raced
+     * with a change event is applied but not cached: the event may be late, and the old attributes predate the request.
      *
      * @return how long the attributes may be cached
      */
     public long accept(Inode node, FileAttributes seen, Mark mark) {
         synchronized (node) {
             long valid = isChangedSince(node, mark) ? 0 : validNanos(mark);
-            if (valid == 0) node.expire(ticker.nanos());
+            if (localChanges.isChangedSince(node.id(), mark.nanos) || isBeyondHistory(mark))
+                node.expire(ticker.nanos());
             else node.setAttributes(seen, ticker.nanos() + valid);
             return valid;
         }
@@ -160,9 +154,9 @@ public final class Freshness {
     }
 
     /**
-     * Returns the subscription epoch, which increases on every reconnect, or 0 while the change subscription is down.
+     * Returns the subscription epoch, which increases on every reconnect, or 0 if listings must not be cached.
      */
     public long epoch() {
-        return isSubscribed ? epoch : 0;
+        return isSubscribed && longTtlNanos > 0 ? epoch : 0;
     }
 }

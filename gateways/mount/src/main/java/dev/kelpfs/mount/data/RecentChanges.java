@@ -29,12 +29,6 @@ final class RecentChanges<K> {
         }
     }
 
-    boolean has(K key) {
-        synchronized (times) {
-            return times.containsKey(key);
-        }
-    }
-
     /** Returns whether the key's last change is later than the given time. */
     boolean isChangedSince(K key, long sinceNanos) {
         synchronized (times) {

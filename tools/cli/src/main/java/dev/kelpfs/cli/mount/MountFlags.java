@@ -76,7 +76,7 @@ final class MountFlags {
             Flag.integer(
                     "cacheMetaTtlSec",
                     60,
-                    "metadata cache TTL in seconds, while the mount is subscribed to remote changes"),
+                    "metadata cache TTL in seconds, while the mount is subscribed to remote changes; 0 disables the cache"),
             Flag.integer("cacheDirMaxEntries", 100_000, "maximum number of entries in a cached directory")
                     .ignored("directory cache"),
             Flag.integer("dirIdleEvictSec", 600, "seconds after which an idle directory is evicted from the cache")
@@ -145,7 +145,7 @@ final class MountFlags {
                 flags.parse("map.gid", IdMap::parse, InvalidArgumentsException::new),
                 PERMISSIONS & ~umask(flags),
                 flags.isOn("includeSystemEntries"),
-                Duration.ofSeconds(Math.clamp(flags.integer("cacheMetaTtlSec"), 1, 86_400))
+                Duration.ofSeconds(Math.clamp(flags.integer("cacheMetaTtlSec"), 0, 86_400))
                         .toNanos(),
                 spillDirectory(flags, cache, directory + "=" + path));
     }

@@ -72,7 +72,7 @@ class MixedProtocolsIT {
             bucket.verifyEncrypted("");
             assertThat(bucket.wrongEvents(KEYS)).isEmpty();
         } catch (Exception | AssertionError e) {
-            throw new AssertionError("in the bucket with " + bucket.kind.title + ", after " + history, e);
+            throw new AssertionError("in the bucket with " + bucket.kind.title + ", after " + history + ": " + e, e);
         }
     }
 
