@@ -8,6 +8,7 @@ import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.BodyReader;
 import dev.kelpfs.http.BodySink;
 import dev.kelpfs.http.Exchange;
+import dev.kelpfs.http.ProxyHeaders;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
@@ -23,7 +24,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -54,21 +54,6 @@ public final class HttpForwarder implements AutoCloseable {
 
     private static final int SMALL_BODY_BYTES = 64 << 10;
     private static final int BUFFER_BYTES = 16 << 10;
-    /** Hop-by-hop headers, and headers that the server sets itself. */
-    private static final Set<String> HOP_HEADERS = Set.of(
-            "connection",
-            "keep-alive",
-            "proxy-authenticate",
-            "proxy-authorization",
-            "te",
-            "trailer",
-            "transfer-encoding",
-            "upgrade",
-            "host",
-            "content-length",
-            "date",
-            "expect",
-            "http2-settings");
 
     /** Paths that are not idempotent, even though clients call them with GET. */
     private static final Set<String> NON_IDEMPOTENT_PATHS =
@@ -205,7 +190,7 @@ public final class HttpForwarder implements AutoCloseable {
                 .timeout(SLOW_PATH_TIMEOUTS.getOrDefault(request.path(), RESPONSE_TIMEOUT))
                 .method(method(request), body.publisher());
         for (Map.Entry<String, String> header : request.headers()) {
-            boolean passed = !HOP_HEADERS.contains(header.getKey().toLowerCase(Locale.ROOT))
+            boolean passed = ProxyHeaders.isForwarded(header.getKey())
                     && !header.getKey().equalsIgnoreCase(FORWARDED_FOR);
             if (passed) builder.header(header.getKey(), header.getValue());
         }
@@ -267,7 +252,7 @@ public final class HttpForwarder implements AutoCloseable {
     private static Response response(HttpResponse<InputStream> response, Request request) throws IOException {
         Response reply = Response.of(response.statusCode());
         response.headers().map().forEach((name, values) -> {
-            if (HOP_HEADERS.contains(name.toLowerCase(Locale.ROOT)) || !Response.isHeaderName(name)) return;
+            if (!ProxyHeaders.isForwarded(name)) return;
             values.forEach(value -> reply.addHeader(name, value));
         });
         long length = response.headers().firstValueAsLong("Content-Length").orElse(-1);

@@ -1,5 +1,6 @@
 package dev.kelpfs.volume.file;
 
+import dev.kelpfs.http.ProxyHeaders;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.http.client.PeerClient;
@@ -13,10 +14,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Fetches a file from another server and streams the response to the client. Always sends GET, as SeaweedFS does; for
@@ -28,21 +27,6 @@ final class ProxiedRead {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_REDIRECTS = 3;
     private static final int MIN_ERROR_STATUS = 400;
-
-    /** Hop-by-hop headers and headers that each server sets itself, in lower case. */
-    private static final Set<String> UNFORWARDED_HEADERS = Set.of(
-            "connection",
-            "keep-alive",
-            "proxy-connection",
-            "te",
-            "trailer",
-            "upgrade",
-            "transfer-encoding",
-            "content-length",
-            "host",
-            "expect",
-            "date",
-            "server");
 
     private final PeerClient peers;
 
@@ -56,7 +40,7 @@ final class ProxiedRead {
      * @throws IOException if the server does not respond or does not have the volume
      */
     Response fetch(Request request, String server) throws IOException, InterruptedException {
-        return open(request, server).relay(request, ProxiedRead::isForwarded);
+        return open(request, server).relay(request, ProxyHeaders::isForwarded);
     }
 
     /**
@@ -67,7 +51,7 @@ final class ProxiedRead {
     Optional<Response> fetchIfSuccessful(Request request, String server) throws IOException, InterruptedException {
         PeerResponse peerResponse = open(request, server);
         if (peerResponse.status() < MIN_ERROR_STATUS)
-            return Optional.of(peerResponse.relay(request, ProxiedRead::isForwarded));
+            return Optional.of(peerResponse.relay(request, ProxyHeaders::isForwarded));
         peerResponse.close();
         return Optional.empty();
     }
@@ -76,7 +60,7 @@ final class ProxiedRead {
     static Response relay(PeerOutcome.Responded peerResponse) {
         Response response = Response.of(peerResponse.status());
         for (Map.Entry<String, String> header : peerResponse.headers()) {
-            if (isForwarded(header.getKey())) response.addHeader(header.getKey(), header.getValue());
+            if (ProxyHeaders.isForwarded(header.getKey())) response.addHeader(header.getKey(), header.getValue());
         }
         return response.body(peerResponse.body());
     }
@@ -86,7 +70,7 @@ final class ProxiedRead {
         String target = request.rawPath() + "?" + query + ForwardedRequest.PARAMETER;
         List<String> headers = new ArrayList<>();
         for (Map.Entry<String, String> header : request.headers()) {
-            if (!isForwarded(header.getKey())) continue;
+            if (!ProxyHeaders.isForwarded(header.getKey())) continue;
             headers.add(header.getKey());
             headers.add(header.getValue());
         }
@@ -103,10 +87,5 @@ final class ProxiedRead {
             PeerRequest next = PeerRequest.get(location);
             peerRequest = new PeerRequest(HttpMethod.GET, next.peer(), next.target(), headers, List.of(), TIMEOUT);
         }
-    }
-
-    private static boolean isForwarded(CharSequence name) {
-        return Response.isHeaderName(name)
-                && !UNFORWARDED_HEADERS.contains(name.toString().toLowerCase(Locale.ROOT));
     }
 }

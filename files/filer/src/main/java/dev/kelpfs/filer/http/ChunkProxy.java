@@ -9,6 +9,7 @@ import dev.kelpfs.core.tls.LazyHttpClient;
 import dev.kelpfs.core.tls.PeerHttpSettings;
 import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.HttpException;
+import dev.kelpfs.http.ProxyHeaders;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.http.client.PeerClient;
@@ -59,23 +60,8 @@ public final class ChunkProxy implements AutoCloseable {
 
     private static final long MAX_CHUNK_BYTES = 256 << 20;
     private static final long MAX_RESPONSE_BYTES = 64 << 10;
-    /** Headers that are not forwarded, in lower case: hop-by-hop headers and those the filer sets itself. */
-    private static final Set<String> UNFORWARDED_HEADERS = Set.of(
-            "connection",
-            "keep-alive",
-            "proxy-connection",
-            "te",
-            "trailer",
-            "upgrade",
-            "transfer-encoding",
-            "content-length",
-            "host",
-            "expect",
-            "date",
-            "server",
-            "cookie",
-            "origin",
-            "x-amz-request-id");
+    /** Headers that concern only the filer, in lower case. */
+    private static final Set<String> FILER_HEADERS = Set.of("cookie", "origin", "x-amz-request-id");
 
     private final KelpClient cluster;
     private final AccessControl access;
@@ -190,8 +176,8 @@ public final class ChunkProxy implements AutoCloseable {
     }
 
     private static boolean isForwarded(CharSequence name) {
-        return Response.isHeaderName(name)
-                && !UNFORWARDED_HEADERS.contains(name.toString().toLowerCase(Locale.ROOT));
+        return ProxyHeaders.isForwarded(name)
+                && !FILER_HEADERS.contains(name.toString().toLowerCase(Locale.ROOT));
     }
 
     /** Returns the path and query to send to the volume server. */
