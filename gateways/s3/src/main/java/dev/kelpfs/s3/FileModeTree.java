@@ -6,10 +6,10 @@ import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.ForwardingFileTree;
 import dev.kelpfs.fs.Changes;
 import dev.kelpfs.fs.Changes.Step;
+import dev.kelpfs.fs.ForwardingChanges;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Collection;
-import java.util.Optional;
 
 /** Overrides the default permissions of new files in buckets, for applications that read them through a mount. */
 final class FileModeTree extends ForwardingFileTree {
@@ -41,21 +41,10 @@ final class FileModeTree extends ForwardingFileTree {
                 .build();
     }
 
-    private final class ModeChanges implements Changes {
-        private final Changes changes;
+    private final class ModeChanges extends ForwardingChanges {
 
         ModeChanges(Changes changes) {
-            this.changes = changes;
-        }
-
-        @Override
-        public Optional<Entry> find(EntryPath path) throws IOException {
-            return changes.find(path);
-        }
-
-        @Override
-        public boolean isEmpty(EntryPath directory) throws IOException {
-            return changes.isEmpty(directory);
+            super(changes);
         }
 
         @Override
@@ -66,16 +55,6 @@ final class FileModeTree extends ForwardingFileTree {
         @Override
         public void putUnfinished(EntryPath path, Entry entry) throws IOException {
             changes.putUnfinished(path, withMode(path, entry));
-        }
-
-        @Override
-        public void delete(EntryPath path) throws IOException {
-            changes.delete(path);
-        }
-
-        @Override
-        public void deleteKeepingData(EntryPath path) throws IOException {
-            changes.deleteKeepingData(path);
         }
     }
 }

@@ -12,6 +12,7 @@ import dev.kelpfs.filesystem.object.KeyLocation;
 import dev.kelpfs.filesystem.object.Versioning;
 import dev.kelpfs.fs.Changes;
 import dev.kelpfs.fs.Changes.Step;
+import dev.kelpfs.fs.ForwardingChanges;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import java.io.FilterInputStream;
@@ -135,24 +136,13 @@ public final class QuotaFileTree extends ForwardingFileTree {
      * Checks written entries against the quota and records them, so that their reservations can be released after the
      * commit.
      */
-    private static final class RecordingChanges implements Changes {
-        private final Changes changes;
+    private static final class RecordingChanges extends ForwardingChanges {
         private final BucketUsage usage;
         private final List<Entry> written = new ArrayList<>();
 
         RecordingChanges(Changes changes, BucketUsage usage) {
+            super(changes);
             this.usage = usage;
-            this.changes = changes;
-        }
-
-        @Override
-        public Optional<Entry> find(EntryPath path) throws IOException {
-            return changes.find(path);
-        }
-
-        @Override
-        public boolean isEmpty(EntryPath directory) throws IOException {
-            return changes.isEmpty(directory);
         }
 
         @Override
@@ -170,16 +160,6 @@ public final class QuotaFileTree extends ForwardingFileTree {
             usage.requireSpace(entry.getChunksList(), () -> Long.MAX_VALUE);
             changes.putUnfinished(path, entry);
             written.add(entry);
-        }
-
-        @Override
-        public void delete(EntryPath path) throws IOException {
-            changes.delete(path);
-        }
-
-        @Override
-        public void deleteKeepingData(EntryPath path) throws IOException {
-            changes.deleteKeepingData(path);
         }
     }
 }

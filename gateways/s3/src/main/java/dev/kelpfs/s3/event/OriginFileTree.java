@@ -8,6 +8,7 @@ import dev.kelpfs.filesystem.object.KeyLocation;
 import dev.kelpfs.filesystem.object.VersionFolder;
 import dev.kelpfs.fs.Changes;
 import dev.kelpfs.fs.Changes.Step;
+import dev.kelpfs.fs.ForwardingChanges;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Collection;
@@ -38,34 +39,18 @@ public final class OriginFileTree extends ForwardingFileTree {
         return bucket.isPresent() && bucket.get().containsExtended(EventRule.ATTRIBUTE);
     }
 
-    private final class StampingChanges implements Changes {
-        private final Changes changes;
+    private final class StampingChanges extends ForwardingChanges {
         private final EventOrigin origin;
 
         StampingChanges(Changes changes, EventOrigin origin) {
-            this.changes = changes;
+            super(changes);
             this.origin = origin;
-        }
-
-        @Override
-        public Optional<Entry> find(EntryPath path) throws IOException {
-            return changes.find(path);
-        }
-
-        @Override
-        public boolean isEmpty(EntryPath directory) throws IOException {
-            return changes.isEmpty(directory);
         }
 
         @Override
         public void put(EntryPath path, Entry entry) throws IOException {
             boolean isStamped = !path.name().endsWith(VersionFolder.SUFFIX) && hasNotifications(path);
             changes.put(path, isStamped ? origin.recordIn(entry) : entry);
-        }
-
-        @Override
-        public void putUnfinished(EntryPath path, Entry entry) throws IOException {
-            changes.putUnfinished(path, entry);
         }
 
         @Override
