@@ -9,12 +9,13 @@ import java.util.stream.Collectors;
  * Directories so large that the database stores no listing for them ({@code superLargeDirectories} in
  * {@code filer.toml}). Their direct children can be read, written and deleted only by name.
  *
- * @param paths the directories, without trailing slashes
+ * @param paths the directories, without trailing slashes; "/" is the root of the database, which for a path-specific store
+ *     is its location
  */
 public record UnlistedDirectories(Set<String> paths) {
     public static UnlistedDirectories of(StoreSettings settings) {
         return new UnlistedDirectories(settings.texts("superLargeDirectories").stream()
-                .map(path -> path.endsWith("/") ? path.substring(0, path.length() - 1) : path)
+                .map(path -> path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path)
                 .collect(Collectors.toUnmodifiableSet()));
     }
 

@@ -225,13 +225,11 @@ final class StoreSections {
         String text = configuration.text(key, "");
         try {
             EntryPath location = EntryPath.parse(text);
-            // Require a trailing slash: without it, SeaweedFS stores different paths in this database and also matches
-            // sibling directories that merely share the prefix.
-            if (!location.isRoot() && text.endsWith("/")) return location;
+            if (!location.isRoot()) return location;
         } catch (EntryPathException e) {
             throw new ConfigurationException(key + ", set by " + configuration.origin(key) + ": " + e.getMessage(), e);
         }
         throw new ConfigurationException(key + ", set by " + configuration.origin(key)
-                + ", must be a non-root directory with a trailing slash, such as /archive/, got " + text);
+                + ", must be a directory other than the root, such as /archive/, got " + text);
     }
 }

@@ -107,6 +107,20 @@ public final class MetadataCopy {
      */
     public void catchUp() throws IOException {
         if (isStopped) throw new InterruptedIOException("the copy was stopped");
+        copyChanges();
+    }
+
+    /**
+     * Like {@link #catchUp}, for the last time, after {@link #stop}. Interrupt the thread to abort it.
+     *
+     * @throws IOException if the copy may lack changes that the filer acknowledged before this call
+     */
+    public void finish() throws IOException {
+        if (Thread.currentThread().isInterrupted()) throw new InterruptedIOException("the copy was interrupted");
+        copyChanges();
+    }
+
+    private void copyChanges() throws IOException {
         int signature = source.configuration().getSignature();
         Optional<CopyPosition> stored = CopyPosition.read(store);
         if (stored.isPresent() && stored.get().signature() != signature) requireRelated();

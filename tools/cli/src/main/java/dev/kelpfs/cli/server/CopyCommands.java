@@ -13,9 +13,13 @@ import dev.kelpfs.filer.copy.MetadataCopy;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.rpc.RpcChannels;
 import java.io.IOException;
+import java.time.Duration;
 
 /** Runs the metadata copy of {@code filer.migrate} and {@code filer.meta.backup}. */
 final class CopyCommands {
+    /** How long a stopping command may take to copy the remaining changes. */
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+
     /** What a command does with the copy. */
     @FunctionalInterface
     interface Work {
@@ -48,14 +52,20 @@ final class CopyCommands {
         }
     }
 
-    /** Follows the filer until the process is told to stop. */
-    static void follow(Signals signals, ToolRun tool, MetadataCopy copy) throws IOException {
+    /**
+     * Follows the filer until the process is told to stop, and then copies the remaining changes.
+     *
+     * @return whether the copy has every change that the filer acknowledged before the stop
+     */
+    static boolean follow(ProcessContext context, ToolRun tool, MetadataCopy copy) throws IOException {
+        Signals signals = context.signals();
         signals.install(() -> {});
         Thread follower = Thread.currentThread();
         Thread watcher = Thread.ofVirtual().start(() -> {
             try {
                 signals.awaitStop();
                 copy.stop();
+                context.ticker().sleep(STOP_TIMEOUT);
                 follower.interrupt();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -63,9 +73,20 @@ final class CopyCommands {
         });
         try {
             copy.follow(tool::printMessage);
+            return finish(tool, copy);
         } finally {
             watcher.interrupt();
             awaitEnd(watcher);
+        }
+    }
+
+    private static boolean finish(ToolRun tool, MetadataCopy copy) {
+        try {
+            copy.finish();
+            return true;
+        } catch (IOException e) {
+            tool.printMessage("stopped before all changes were copied (" + e.getMessage() + "); the next run resumes");
+            return false;
         }
     }
 

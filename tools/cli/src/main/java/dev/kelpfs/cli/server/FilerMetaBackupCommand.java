@@ -59,10 +59,8 @@ public final class FilerMetaBackupCommand {
     private static boolean follow(Invocation invocation, ToolRun tool, StoreMigration.Target target)
             throws IOException, InvalidArgumentsException {
         try (FilerClient source = FilerAccess.await(tool, List.of(CopyCommands.filer(invocation)))) {
-            return CopyCommands.run(invocation, tool, source, target, copy -> {
-                CopyCommands.follow(invocation.context().signals(), tool, copy);
-                return true;
-            });
+            return CopyCommands.run(
+                    invocation, tool, source, target, copy -> CopyCommands.follow(invocation.context(), tool, copy));
         }
     }
 }

@@ -81,7 +81,7 @@ public final class FilerMigrateCommand {
             return CopyCommands.run(invocation, tool, source, target, copy -> {
                 catchUp(invocation, copy);
                 if (invocation.flags().isOn("final")) return verify(invocation, copy);
-                CopyCommands.follow(invocation.context().signals(), tool, copy);
+                CopyCommands.follow(invocation.context(), tool, copy);
                 invocation
                         .context()
                         .out()

@@ -115,8 +115,10 @@ class ScaffoldTest {
         String below = "\n[redis2.old]\nlocation = \"/archive/old/\"\nenabled = true";
         assertThatThrownBy(() -> FilerKeys.databasesForPaths(load("filer", archive + "true" + below)))
                 .hasMessageContaining("/archive/old");
-        Configuration wrong = load("filer", archive.replace("/archive/", "/archive") + "true");
-        assertThatThrownBy(() -> FilerKeys.databasesForPaths(wrong)).hasMessageContaining("a trailing slash");
+        Configuration withoutSlash = load("filer", archive.replace("/archive/", "/archive") + "true");
+        assertThat(FilerKeys.databasesForPaths(withoutSlash)).containsOnlyKeys(EntryPath.parse("/archive"));
+        Configuration root = load("filer", archive.replace("/archive/", "/") + "true");
+        assertThatThrownBy(() -> FilerKeys.databasesForPaths(root)).hasMessageContaining("other than the root");
     }
 
     @Test
