@@ -130,6 +130,7 @@
     <amqp.version>5.38.0</amqp.version>
     <azure-blob.version>12.35.0</azure-blob.version>
     <azure-http.version>1.1.4</azure-http.version>
+    <azure-identity.version>1.18.4</azure-identity.version>
     <google-storage.version>v1-rev20260524-2.0.0</google-storage.version>
     <google-client.version>2.9.2</google-client.version>
     <google-auth.version>1.57.0</google-auth.version>
@@ -163,6 +164,7 @@
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><version>${aws.version}</version></dependency>
       <dependency><groupId>com.azure</groupId><artifactId>azure-storage-blob</artifactId><version>${azure-blob.version}</version></dependency>
       <dependency><groupId>com.azure</groupId><artifactId>azure-core-http-jdk-httpclient</artifactId><version>${azure-http.version}</version></dependency>
+      <dependency><groupId>com.azure</groupId><artifactId>azure-identity</artifactId><version>${azure-identity.version}</version></dependency>
       <dependency><groupId>com.google.apis</groupId><artifactId>google-api-services-storage</artifactId><version>${google-storage.version}</version></dependency>
       <dependency><groupId>com.google.api-client</groupId><artifactId>google-api-client</artifactId><version>${google-client.version}</version></dependency>
       <dependency><groupId>com.google.auth</groupId><artifactId>google-auth-library-oauth2-http</artifactId><version>${google-auth.version}</version></dependency>

@@ -34,6 +34,14 @@
       </exclusions>
     </dependency>
     <dependency><groupId>com.azure</groupId><artifactId>azure-core-http-jdk-httpclient</artifactId></dependency>
+    <dependency>
+      <groupId>com.azure</groupId><artifactId>azure-identity</artifactId>
+      <exclusions>
+        <exclusion><groupId>com.azure</groupId><artifactId>azure-core-http-netty</artifactId></exclusion>
+        <!-- Native code for the key stores of desktops, which a managed identity does not use. -->
+        <exclusion><groupId>net.java.dev.jna</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <!-- First, so that the others use its newer HTTP client. -->
     <dependency><groupId>com.google.auth</groupId><artifactId>google-auth-library-oauth2-http</artifactId></dependency>
     <dependency><groupId>com.google.api-client</groupId><artifactId>google-api-client</artifactId></dependency>

@@ -57,8 +57,16 @@ public final class RemoteMounts {
         return new TreeMap<>(byDirectory);
     }
 
+    /** Returns after how many seconds the listings in a mounted directory are refreshed; 0 for never. */
+    public int listingTtlSeconds(String directory) {
+        return byDirectory
+                .getOrDefault(directory, RemoteStorageLocation.getDefaultInstance())
+                .getListingCacheTtlSeconds();
+    }
+
     /** Returns the nearest mounted directory at or above a path. */
     public Optional<String> directoryOf(String path) {
+        if (byDirectory.isEmpty()) return Optional.empty();
         for (String at = path; !at.isEmpty(); at = at.substring(0, at.lastIndexOf('/'))) {
             if (byDirectory.containsKey(at)) return Optional.of(at);
         }

@@ -17,6 +17,12 @@ public interface RemoteStorage extends AutoCloseable {
         void visit(RemoteObject object) throws IOException;
     }
 
+    /** Receives one common prefix, which ends with a slash, from a listing. */
+    @FunctionalInterface
+    interface PrefixVisitor {
+        void visit(String prefix) throws IOException;
+    }
+
     /** Content that can be read more than once, for retries. */
     @FunctionalInterface
     interface Content {
@@ -33,6 +39,9 @@ public interface RemoteStorage extends AutoCloseable {
 
     /** Visits all objects whose keys start with a prefix, in key order, holding one page in memory at a time. */
     void list(String bucket, String prefix, ObjectVisitor visitor) throws IOException;
+
+    /** Like {@link #list}, but keys with another slash after the prefix are reported only as their common prefixes. */
+    void listLevel(String bucket, String prefix, ObjectVisitor objects, PrefixVisitor prefixes) throws IOException;
 
     Optional<RemoteObject> find(String bucket, String key) throws IOException;
 

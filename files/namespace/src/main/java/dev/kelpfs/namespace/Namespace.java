@@ -18,7 +18,9 @@ import dev.kelpfs.wire.kelp.DirectoryMove;
 import dev.kelpfs.wire.kelp.DirectorySnapshot;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -153,6 +155,11 @@ public final class Namespace implements EntryTree, AutoCloseable {
         }
     }
 
+    /** Sets the source of directories that are loaded on demand. */
+    public void loadWith(DirectoryLoader loader) {
+        transactions.loadWith(loader);
+    }
+
     /** Returns the receipts of the changes that have an id in their {@link Origin}. */
     public ChangeReceipts receipts() {
         return receipts;
@@ -170,6 +177,7 @@ public final class Namespace implements EntryTree, AutoCloseable {
         log.awaitCurrent();
         if (snapshots.covers(path)) return snapshots.find(path);
         Optional<Entry> stored = entries.stored(path);
+        if (stored.isEmpty() && transactions.load(path.parent())) stored = entries.stored(path);
         if (stored.isEmpty() || !entries.isExpired(stored.get())) return stored;
         expire(List.of(path));
         return Optional.empty();
@@ -222,6 +230,7 @@ public final class Namespace implements EntryTree, AutoCloseable {
     @Override
     public void list(EntryPath directory, NameRange range, EntryVisitor visitor) throws IOException {
         log.awaitCurrent();
+        transactions.load(directory);
         if (snapshots.covers(directory)) snapshots.list(directory, range, visitor);
         else expire(EntryPages.list(entries, directory, range, visitor));
     }
@@ -344,12 +353,25 @@ public final class Namespace implements EntryTree, AutoCloseable {
     @Override
     public Optional<SubscribeMetadataResponse> rename(EntryPath from, EntryPath to, RenameOptions options)
             throws NamespaceException, IOException {
+        loadTree(from);
         boolean isRejected = !options.replaces() && find(to).isPresent();
         if (isRejected || !moved.mayChange(from, to)) return move(from, to, options);
         moved.extendTtls(from, to);
         Optional<SubscribeMetadataResponse> event = move(from, to, options);
         if (event.isPresent()) moved.protectMoved(from, to);
         return event;
+    }
+
+    /** Loads all of a directory that is about to leave the path from which it would be loaded. */
+    private void loadTree(EntryPath top) throws IOException {
+        Deque<EntryPath> pending = new ArrayDeque<>(List.of(top));
+        while (!pending.isEmpty() && transactions.load(pending.peek())) {
+            EntryPath directory = pending.pop();
+            list(directory, NameRange.ALL, entry -> {
+                if (EntryMode.isDirectory(entry)) pending.push(directory.child(entry.getName()));
+                return true;
+            });
+        }
     }
 
     /** Returns the TTL in seconds that a copy of a file inherits, or 0 if the file's TTL came from its path rules. */

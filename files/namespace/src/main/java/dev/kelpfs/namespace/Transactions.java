@@ -27,6 +27,11 @@ final class Transactions {
     /** The calling thread's transaction, if its reads are validated. */
     private final ScopedValue<LockedTransaction> running = ScopedValue.newInstance();
 
+    /** Bound while the calling thread holds locks that the loader may need. */
+    private final ScopedValue<Boolean> blocksLoader = ScopedValue.newInstance();
+
+    private volatile DirectoryLoader loader = DirectoryLoader.NONE;
+
     Transactions(EntryStore store, ChangeLog log, PathLocks locks, ChangeReceipts receipts, InstantSource clock) {
         this.store = store;
         this.log = log;
@@ -55,12 +60,45 @@ final class Transactions {
         return running.isBound() ? running.get().steps().stored() : store;
     }
 
+    void loadWith(DirectoryLoader other) {
+        loader = other;
+    }
+
     /**
-     * Runs a transaction.
+     * Loads a directory for a read. A transaction reads what was loaded before it took its locks.
+     *
+     * @return false if there was certainly nothing to load
+     */
+    boolean load(EntryPath directory) throws IOException {
+        if (!loader.covers(directory) || blocksLoader.isBound()) return false;
+        loader.load(directory, true);
+        return true;
+    }
+
+    /**
+     * Runs a transaction. Its paths are loaded first, so that a later load cannot bring back what it deletes.
      *
      * @throws NamespaceException BUSY if the paths stay locked or keep changing
      */
     <T> T run(Collection<EntryPath> paths, int maxSteps, boolean isFromGateway, Body<T> body)
+            throws NamespaceException, IOException {
+        boolean isCovered = false;
+        for (EntryPath path : paths) {
+            if (!loader.covers(path) || blocksLoader.isBound()) continue;
+            loader.load(path, false);
+            isCovered = true;
+        }
+        if (!isCovered) return runLocked(paths, maxSteps, isFromGateway, body);
+        try {
+            return ScopedValue.where(blocksLoader, true).call(() -> runLocked(paths, maxSteps, isFromGateway, body));
+        } catch (NamespaceException | IOException | RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalStateException("a transaction threw an undeclared exception", e);
+        }
+    }
+
+    private <T> T runLocked(Collection<EntryPath> paths, int maxSteps, boolean isFromGateway, Body<T> body)
             throws NamespaceException, IOException {
         return log.<T, NamespaceException>current(() ->
                 locks.run(paths.stream().map(PathLocks::key).toList(), held -> {

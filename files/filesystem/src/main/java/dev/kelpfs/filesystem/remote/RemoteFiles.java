@@ -57,6 +57,7 @@ public final class RemoteFiles implements AutoCloseable {
             Namespace namespace, ChangeLog log, StoreContext storeContext, EndpointPolicy endpoints) {
         RemoteFiles files = new RemoteFiles(namespace, storeContext, endpoints);
         files.storages.follow(log);
+        namespace.loadWith(new RemoteListings(namespace, files.storages, storeContext.clock, storeContext.threads));
         return files;
     }
 

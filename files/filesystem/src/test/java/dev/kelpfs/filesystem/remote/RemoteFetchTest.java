@@ -190,6 +190,11 @@ class RemoteFetchTest {
     /** A storage with a single object that supports only range reads. */
     private abstract static class StubStorage implements RemoteStorage {
         @Override
+        public void listLevel(String bucket, String prefix, ObjectVisitor objects, PrefixVisitor prefixes) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public List<String> buckets() {
             throw new UnsupportedOperationException();
         }

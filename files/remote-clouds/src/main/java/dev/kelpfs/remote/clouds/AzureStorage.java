@@ -1,10 +1,12 @@
 package dev.kelpfs.remote.clouds;
 
+import com.azure.core.http.HttpClient;
 import com.azure.core.http.HttpPipelineCallContext;
 import com.azure.core.http.jdk.httpclient.JdkHttpClientBuilder;
 import com.azure.core.http.policy.HttpPipelineSyncPolicy;
 import com.azure.core.util.BinaryData;
 import com.azure.core.util.Context;
+import com.azure.identity.ManagedIdentityCredentialBuilder;
 import com.azure.storage.blob.BlobClient;
 import com.azure.storage.blob.BlobContainerClient;
 import com.azure.storage.blob.BlobServiceClient;
@@ -67,12 +69,34 @@ final class AzureStorage implements RemoteStorage {
      *     time
      */
     static AzureStorage open(String endpoint, String account, String key, EndpointPolicy endpoints) {
-        return new AzureStorage(new BlobServiceClientBuilder()
+        return open(
+                new BlobServiceClientBuilder().credential(new StorageSharedKeyCredential(account, key)),
+                endpoint,
+                endpoints);
+    }
+
+    /**
+     * Opens the storage with the Microsoft Entra ID managed identity of this machine or pod.
+     *
+     * @param clientId selects a user-assigned identity; empty for the system-assigned one
+     */
+    static AzureStorage openWithManagedIdentity(String endpoint, String clientId, EndpointPolicy endpoints) {
+        ManagedIdentityCredentialBuilder identity = new ManagedIdentityCredentialBuilder().httpClient(http());
+        if (!clientId.isEmpty()) identity.clientId(clientId);
+        return open(new BlobServiceClientBuilder().credential(identity.build()), endpoint, endpoints);
+    }
+
+    private static HttpClient http() {
+        return new JdkHttpClientBuilder()
+                .connectionTimeout(Duration.ofSeconds(10))
+                .build();
+    }
+
+    private static AzureStorage open(
+            BlobServiceClientBuilder authenticated, String endpoint, EndpointPolicy endpoints) {
+        return new AzureStorage(authenticated
                 .endpoint(endpoint)
-                .credential(new StorageSharedKeyCredential(account, key))
-                .httpClient(new JdkHttpClientBuilder()
-                        .connectionTimeout(Duration.ofSeconds(10))
-                        .build())
+                .httpClient(http())
                 .addPolicy(new HttpPipelineSyncPolicy() {
                     @Override
                     protected void beforeSendingRequest(HttpPipelineCallContext request) {
@@ -161,13 +185,29 @@ final class AzureStorage implements RemoteStorage {
 
     @Override
     public void list(String bucket, String prefix, ObjectVisitor visitor) throws IOException {
-        var pages = call(
-                "listing of container " + bucket,
-                () -> container(bucket)
-                        .listBlobs(new ListBlobsOptions().setPrefix(prefix), null)
-                        .iterator());
+        visit(
+                bucket,
+                () -> container(bucket).listBlobs(new ListBlobsOptions().setPrefix(prefix), null),
+                visitor,
+                _ -> {});
+    }
+
+    @Override
+    public void listLevel(String bucket, String prefix, ObjectVisitor objects, PrefixVisitor prefixes)
+            throws IOException {
+        visit(bucket, () -> container(bucket).listBlobsByHierarchy(prefix), objects, prefixes);
+    }
+
+    private static void visit(
+            String bucket, Supplier<Iterable<BlobItem>> listing, ObjectVisitor visitor, PrefixVisitor prefixes)
+            throws IOException {
+        var pages = call("listing of container " + bucket, () -> listing.get().iterator());
         while (call("listing of container " + bucket, pages::hasNext)) {
             BlobItem item = pages.next();
+            if (Boolean.TRUE.equals(item.isPrefix())) {
+                prefixes.visit(item.getName());
+                continue;
+            }
             visitor.visit(new RemoteObject(
                     item.getName(),
                     item.getProperties().getContentLength(),

@@ -36,6 +36,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Remote storage backed by Google Cloud Storage. */
 final class GoogleStorage implements RemoteStorage {
@@ -221,6 +222,19 @@ final class GoogleStorage implements RemoteStorage {
 
     @Override
     public void list(String bucket, String prefix, ObjectVisitor visitor) throws IOException {
+        list(bucket, prefix, null, visitor, _ -> {});
+    }
+
+    @Override
+    public void listLevel(String bucket, String prefix, ObjectVisitor objects, PrefixVisitor prefixes)
+            throws IOException {
+        list(bucket, prefix, "/", objects, prefixes);
+    }
+
+    private void list(
+            String bucket, String prefix, @Nullable String delimiter, ObjectVisitor visitor, PrefixVisitor prefixes)
+            throws IOException {
+
         String next = null;
         do {
             String token = next;
@@ -229,11 +243,15 @@ final class GoogleStorage implements RemoteStorage {
                     () -> client.objects()
                             .list(bucket)
                             .setPrefix(prefix)
+                            .setDelimiter(delimiter)
                             .setMaxResults((long) PAGE)
                             .setPageToken(token)
                             .execute());
             if (page.getItems() != null) {
                 for (StorageObject item : page.getItems()) visitor.visit(object(item));
+            }
+            if (page.getPrefixes() != null) {
+                for (String common : page.getPrefixes()) prefixes.visit(common);
             }
             next = page.getNextPageToken();
         } while (next != null);

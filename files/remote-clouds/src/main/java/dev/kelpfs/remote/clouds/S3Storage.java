@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -170,13 +171,29 @@ final class S3Storage implements RemoteStorage {
 
     @Override
     public void list(String bucket, String prefix, ObjectVisitor visitor) throws IOException {
+        list(bucket, prefix, null, visitor, _ -> {});
+    }
+
+    @Override
+    public void listLevel(String bucket, String prefix, ObjectVisitor objects, PrefixVisitor prefixes)
+            throws IOException {
+        list(bucket, prefix, "/", objects, prefixes);
+    }
+
+    private void list(
+            String bucket, String prefix, @Nullable String delimiter, ObjectVisitor visitor, PrefixVisitor prefixes)
+            throws IOException {
+
         String next = null;
         do {
             String token = next;
             var page = call(
                     "listing of bucket " + bucket,
-                    () -> client.listObjectsV2(
-                            request -> request.bucket(bucket).prefix(prefix).continuationToken(token)));
+                    () -> client.listObjectsV2(request -> request.bucket(bucket)
+                            .prefix(prefix)
+                            .delimiter(delimiter)
+                            .continuationToken(token)));
+            for (var common : page.commonPrefixes()) prefixes.visit(common.prefix());
             for (var object : page.contents()) {
                 visitor.visit(new RemoteObject(
                         object.key(), object.size(), object.lastModified().getEpochSecond(), unquoted(object.eTag())));

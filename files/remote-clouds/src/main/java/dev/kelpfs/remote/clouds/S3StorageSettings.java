@@ -23,7 +23,9 @@ record S3StorageSettings(
                         of.getS3StorageClass());
             case "b2" ->
                 s3(
-                        of.getBackblazeEndpoint(),
+                        or(
+                                of.getBackblazeEndpoint(),
+                                "s3." + or(of.getBackblazeRegion(), "us-west-002") + ".backblazeb2.com"),
                         or(of.getBackblazeRegion(), "us-west-002"),
                         of.getBackblazeKeyId(),
                         of.getBackblazeApplicationKey(),

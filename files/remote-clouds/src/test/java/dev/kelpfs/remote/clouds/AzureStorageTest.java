@@ -8,6 +8,7 @@ import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.remote.RemoteStorages;
 import dev.kelpfs.wire.remote.RemoteConf;
 import java.io.IOException;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -33,9 +34,10 @@ class AzureStorageTest {
     }
 
     @Test
-    void requiresAccountKey() {
-        assertThatThrownBy(() -> open("http://127.0.0.1:1/" + ACCOUNT, ""))
-                .hasMessageContaining("requires an Azure account key");
+    void usesManagedIdentityOnlyWithAzure() throws IOException {
+        open("", "").close();
+        for (String endpoint : List.of("http://127.0.0.1:1/" + ACCOUNT, "https://127.0.0.1/a.blob.core.windows.net"))
+            assertThatThrownBy(() -> open(endpoint, "")).hasMessageContaining("needs an account key");
     }
 
     @Test

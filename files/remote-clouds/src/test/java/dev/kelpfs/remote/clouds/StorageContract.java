@@ -56,6 +56,9 @@ final class StorageContract {
         List<String> keys = new ArrayList<>();
         storage.list(bucket, "", each -> keys.add(each.key()));
         assertThat(keys).containsExactly("a b/ü.bin", "copy", "empty");
+        keys.clear();
+        storage.listLevel(bucket, "", each -> keys.add(each.key()), keys::add);
+        assertThat(keys).containsExactlyInAnyOrder("a b/", "copy", "empty");
         storage.delete(bucket, "copy");
         storage.delete(bucket, "copy");
         assertThat(storage.find(bucket, "copy")).isEmpty();

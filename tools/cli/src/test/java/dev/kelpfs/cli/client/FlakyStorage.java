@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -128,10 +129,16 @@ final class FlakyStorage implements AutoCloseable {
                 Matcher prefix =
                         PREFIX.matcher(String.valueOf(exchange.getRequestURI().getQuery()));
                 String start = prefix.find() ? prefix.group(1) : "";
+                boolean hasDelimiter =
+                        String.valueOf(exchange.getRequestURI().getQuery()).contains("delimiter=/");
+                Set<String> common = new TreeSet<>();
                 objects.forEach((key, object) -> {
-                    if (key.startsWith(start))
-                        list.append(ITEM.formatted(key, object.etag(), object.content.length, object.time));
+                    if (!key.startsWith(start)) return;
+                    int slash = hasDelimiter ? key.indexOf('/', start.length()) : -1;
+                    if (slash >= 0) common.add(key.substring(0, slash + 1));
+                    else list.append(ITEM.formatted(key, object.etag(), object.content.length, object.time));
                 });
+                common.forEach(each -> list.append("<CommonPrefixes><Prefix>" + each + "</Prefix></CommonPrefixes>"));
                 page(exchange, "ListBucketResult", list.toString());
             } else if (method.equals("PUT")) {
                 put(exchange, path.substring("/b/".length()));

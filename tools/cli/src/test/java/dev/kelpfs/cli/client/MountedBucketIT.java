@@ -2,11 +2,15 @@ package dev.kelpfs.cli.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryMode;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.remote.ListingStamp;
 import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.sync.remote.WriteBack;
 import dev.kelpfs.testkit.Await;
@@ -99,8 +103,53 @@ class MountedBucketIT {
                 assertKeepsContentLostRemotely(cluster, filer, storage);
                 assertMountsAllBuckets(cluster, filer);
                 assertRemoteHasLatestVersions(cluster, filer, storage);
+                assertLoadsOnFirstUse(cluster, filer, storage);
+                assertRefreshesListings(cluster, filer, storage);
             }
         }
+    }
+
+    private static void assertLoadsOnFirstUse(InProcessCluster cluster, FilerClient filer, FlakyStorage storage)
+            throws Exception {
+        runOk(cluster, "remote.mount -dir=/lazy -remote=c/b/lazy -metadataStrategy=lazy");
+        // Stored after the mount, so only a later listing can find them.
+        for (String key : "top a/b/read a/deleted moved/deep/file unused/file".split(" "))
+            storage.store("lazy/" + key, bytes(key));
+
+        assertThat(content(filer, "/lazy/a/b/read")).isEqualTo("a/b/read");
+        assertThat(filer.list("/lazy").toList())
+                .extracting(Entry::getName)
+                .containsExactly("a", "moved", "top", "unused");
+        runOk(cluster, "fs.rm /lazy/a/deleted");
+        assertThat(filer.find("/lazy/a/deleted"))
+                .as("a deleted file is not loaded again")
+                .isEmpty();
+        assertThatThrownBy(() ->
+                        filer.delete(new EntryName("/lazy", "moved").deletion().build()))
+                .isInstanceOfSatisfying(
+                        FilerException.class, e -> assertThat(e.reason()).isEqualTo(FilerException.Reason.NOT_EMPTY));
+        filer.rename("/lazy/moved", "/album/lazy");
+        assertThat(content(filer, "/album/lazy/deep/file")).isEqualTo("moved/deep/file");
+        assertThat(filer.find("/lazy/unused").filter(ListingStamp::isPending)).isPresent();
+        runOk(cluster, "remote.unmount -dir=/lazy");
+        assertThat(filer.list("/lazy").toList()).isEmpty();
+    }
+
+    private static void assertRefreshesListings(InProcessCluster cluster, FilerClient filer, FlakyStorage storage)
+            throws Exception {
+        storage.store("fresh/edited", bytes("remote"), Instant.now().minus(TIME_OFFSET));
+        runOk(cluster, "remote.mount -dir=/fresh -remote=c/b/fresh -listingCacheTTL=1");
+        store(filer, "/fresh/edited", "local");
+        storage.store("fresh/dir/new", bytes("new"));
+        Await.until(
+                "the new object is listed",
+                Await.MAX_TIMEOUT,
+                () -> filer.find("/fresh/dir/new").isPresent());
+        assertThat(content(filer, "/fresh/edited")).isEqualTo("local");
+
+        assertThat(cluster.shell("remote.configure -name=w -type=wasabi -s3.storage_class=COLD")
+                        .out())
+                .contains("warning: -s3.storage_class does not apply");
     }
 
     /** Changes both sides while write-back is not running. */

@@ -1,20 +1,18 @@
 package dev.kelpfs.shell.remote;
 
-import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.fs.ToolFiles;
+import dev.kelpfs.remote.MetadataRule;
+import dev.kelpfs.remote.MetadataRule.Action;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.remote.RemoteMounts.Location;
 import dev.kelpfs.remote.RemoteObject;
 import dev.kelpfs.remote.RemoteStorage;
-import dev.kelpfs.shell.remote.MetadataRule.Action;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
-import dev.kelpfs.wire.filer.RemoteEntry;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -26,7 +24,6 @@ import java.util.Set;
 
 /** Syncs the entries under a mounted directory with the bucket listing, without fetching content. */
 final class MetadataSync {
-    private static final int FILE_MODE = 0660;
 
     private final FilerClient filer;
     private final ToolFiles files;
@@ -106,7 +103,7 @@ final class MetadataSync {
     private Action create(String path, RemoteObject object) throws IOException {
         try {
             filer.create(EntryName.of(path)
-                    .creation(file(object))
+                    .creation(MetadataRule.file(location, object))
                     .setOExcl(true)
                     .addSignatures(RemoteMounts.SIGNATURE)
                     .build());
@@ -121,26 +118,10 @@ final class MetadataSync {
     private Action update(EntryPath path, RemoteObject object) throws IOException {
         return files.change(List.of(path), entries -> {
             Action action = MetadataRule.decide(object, entries.find(path));
-            if (action == Action.CREATE || action == Action.UPDATE) entries.put(path, file(object));
+            if (action == Action.CREATE || action == Action.UPDATE)
+                entries.put(path, MetadataRule.file(location, object));
             return action;
         });
-    }
-
-    private Entry file(RemoteObject object) {
-        return Entry.newBuilder()
-                .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(FILE_MODE)
-                        .setFileSize(object.bytes())
-                        .setMtime(object.modifiedEpochSeconds())
-                        .setCrtime(object.modifiedEpochSeconds()))
-                .setRemoteEntry(RemoteEntry.newBuilder()
-                        .setStorageName(location.storage())
-                        .setRemoteETag(object.etag())
-                        .setRemoteMtime(object.modifiedEpochSeconds())
-                        .setRemoteSize(object.bytes()))
-                .putExtended(
-                        RemoteMounts.OBJECT_ATTRIBUTE, ByteString.copyFromUtf8(location.bucket() + "/" + object.key()))
-                .build();
     }
 
     private void deleteStale(String parentPath) throws IOException {

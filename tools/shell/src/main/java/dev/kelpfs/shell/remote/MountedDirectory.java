@@ -5,11 +5,12 @@ import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.Listing;
+import dev.kelpfs.remote.ListingStamp;
+import dev.kelpfs.remote.MetadataRule.Action;
 import dev.kelpfs.remote.RemoteMounts.Location;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.Progress;
-import dev.kelpfs.shell.remote.MetadataRule.Action;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.HashMap;
@@ -113,17 +114,17 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
         return etags;
     }
 
-    /** Visits all files under the directory, recursively. */
+    /** Visits all files under the directory, recursively, without loading the unused directories of a lazy mount. */
     void visit(EntryWalk.Visitor visitor) throws IOException {
-        visit(path, visitor);
+        if (filer.find(path).filter(ListingStamp::isPending).isEmpty()) visit(path, visitor);
     }
 
     private void visit(String directory, EntryWalk.Visitor visitor) throws IOException {
         for (Listing entries = filer.list(directory); entries.hasNext(); ) {
             Entry entry = entries.next();
 
-            if (entry.getIsDirectory()) visit(directory + "/" + entry.getName(), visitor);
-            else visitor.visit(directory, entry);
+            if (!entry.getIsDirectory()) visitor.visit(directory, entry);
+            else if (!ListingStamp.isPending(entry)) visit(directory + "/" + entry.getName(), visitor);
         }
     }
 }

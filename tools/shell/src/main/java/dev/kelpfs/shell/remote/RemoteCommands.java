@@ -5,6 +5,7 @@ import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.admin.files.FileRewrites;
 import dev.kelpfs.flags.Flag;
+import dev.kelpfs.remote.MetadataRule;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.Progress;

@@ -39,7 +39,7 @@ final class RemoteConfigureCommand {
             "storj",
             List.of("access_key", "secret_key", "endpoint"),
             "azure",
-            List.of("account_name", "account_key", "endpoint"),
+            List.of("account_name", "account_key", "client_id", "endpoint"),
             "gcs",
             List.of("appCredentialsFile", "projectId"),
             "aliyun",
@@ -79,14 +79,15 @@ final class RemoteConfigureCommand {
                         "-name must start with a letter and contain only letters and digits, got \"" + name + "\"");
             }
             if (flags.isOn("delete")) definitions.delete(name);
-            else definitions.save(definition(flags));
+            else definitions.save(definition(run));
         } catch (IOException e) {
             throw new CommandException(String.valueOf(e.getMessage()));
         }
     }
 
     /** Builds the configuration from flags; flag {@code a.b_c} maps to field {@code a_b_c}. */
-    private static RemoteConf definition(FlagValues flags) throws CommandException, IOException {
+    private static RemoteConf definition(CommandRun run) throws CommandException, IOException {
+        FlagValues flags = run.flags();
         String type = flags.text("type");
         if (!type.equals("s3") && !PROVIDERS.containsKey(type)) {
             throw new CommandException(
@@ -97,7 +98,11 @@ final class RemoteConfigureCommand {
         for (Flag flag : COMMAND.flags().flags()) {
             if (!flag.name().startsWith(type + ".")) {
                 if (flag.name().indexOf('.') < 0 || !flags.isExplicitlySet(flag.name())) continue;
-                throw new CommandException("-" + flag.name() + " does not apply to -type=" + type);
+                String problem = "-" + flag.name() + " does not apply to -type=" + type;
+                // Unlike misplaced credentials or endpoints, it cannot send data to the wrong place.
+                if (!flag.name().equals("s3.storage_class")) throw new CommandException(problem);
+                run.out().println("warning: " + problem + " and is ignored");
+                continue;
             }
             String field = PREFIXES.getOrDefault(type, type)
                     + flag.name().substring(type.length()).replace('.', '_');

@@ -7,6 +7,8 @@ import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.fs.ToolFiles;
+import dev.kelpfs.remote.ListingStamp;
+import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -41,10 +44,14 @@ final class RemoteMountCommand {
                     Flag.text("dir", "", "mount point to create; if empty, list the mounts"),
                     Flag.text("remote", "", "storage/bucket or storage/bucket/path"),
                     Flag.toggle("nonempty", false, "allow mounting on a non-empty directory"),
-                    Flag.text("metadataStrategy", "eager", "when to load metadata: eager or lazy")
-                            .unneeded("metadata is always loaded eagerly; use remote.meta.sync to refresh it"),
-                    Flag.integer("listingCacheTTL", 0, "listing cache TTL in seconds")
-                            .unneeded("metadata is kept until remote.meta.sync refreshes it"))
+                    Flag.text(
+                            "metadataStrategy",
+                            "eager",
+                            "eager loads all metadata now; lazy loads each directory on first use"),
+                    Flag.integer(
+                            "listingCacheTTL",
+                            0,
+                            "list a directory in the remote storage again after this many seconds; 0 for never"))
             .mutatesOnlyWith("dir")
             .runs(RemoteMountCommand::run);
 
@@ -54,15 +61,23 @@ final class RemoteMountCommand {
         FilerClient filer = run.filer();
         RemoteDefinitions definitions = new RemoteDefinitions(filer, run.admin().clock());
         try {
-            if (run.flags().text("dir").isEmpty()) list(run, definitions);
-            else
-                mount(
-                        run,
-                        filer,
-                        definitions,
-                        MountedDirectory.path(run),
-                        location(run.required("remote")),
-                        run.flags().isOn("nonempty"));
+            if (run.flags().text("dir").isEmpty()) {
+                list(run, definitions);
+                return;
+            }
+            int ttl = (int) run.flags().integer("listingCacheTTL", 0, Integer.MAX_VALUE, CommandException::new);
+            RemoteStorageLocation location = location(run.required("remote")).toBuilder()
+                    .setListingCacheTtlSeconds(ttl)
+                    .build();
+            String path = MountedDirectory.path(run);
+            switch (run.flags().text("metadataStrategy").toLowerCase(Locale.ROOT)) {
+                case "eager" ->
+                    mount(run, filer, definitions, path, location, run.flags().isOn("nonempty"));
+                case "lazy" -> mountLazily(run, filer, definitions, path, location);
+                default ->
+                    throw new CommandException("-metadataStrategy must be eager or lazy, got \""
+                            + run.flags().text("metadataStrategy") + "\"");
+            }
         } catch (IOException e) {
             throw new CommandException(String.valueOf(e.getMessage()));
         }
@@ -92,12 +107,7 @@ final class RemoteMountCommand {
             RemoteStorageLocation location,
             boolean mayHaveFiles)
             throws IOException, CommandException {
-        try (RemoteStorage storage = definitions.open(location.getName())) {
-            if (!storage.buckets().contains(location.getBucket())) {
-                throw new CommandException("bucket " + location.getBucket() + " not found in " + location.getName());
-            }
-        }
-        if (definitions.mounts().all().containsKey(path)) throw RemoteDefinitions.alreadyMounted(path);
+        requireMountable(definitions, path, location);
         if (!mayHaveFiles && !filer.list(path, "", "", 1).isEmpty()) {
             throw new CommandException(path + " is not empty; use -nonempty to mount anyway and keep its files");
         }
@@ -107,6 +117,37 @@ final class RemoteMountCommand {
                 filer, definitions, path, definitions.mounts().locate(path).orElseThrow());
         directory.syncMetadata(run, false);
         requireReadable(filer, path);
+    }
+
+    private static void mountLazily(
+            CommandRun run,
+            FilerClient filer,
+            RemoteDefinitions definitions,
+            String path,
+            RemoteStorageLocation location)
+            throws IOException, CommandException {
+        requireMountable(definitions, path, location);
+        if (!filer.list(path, "", "", 1).isEmpty())
+            throw new CommandException(
+                    path + " is not empty, which is possible only with -metadataStrategy=eager -nonempty");
+        createDirectory(run, filer, path, location.getName());
+        EntryPath at = EntryPath.parseStored(path);
+        new ToolFiles(filer, RemoteMounts.SIGNATURE).change(List.of(at), entries -> {
+            entries.put(at, ListingStamp.pending(entries.find(at).orElseThrow()));
+            return path;
+        });
+        definitions.mount(path, location);
+        run.out().println(path + ": mounted; each directory is loaded on first use");
+    }
+
+    private static void requireMountable(RemoteDefinitions definitions, String path, RemoteStorageLocation location)
+            throws IOException, CommandException {
+        try (RemoteStorage storage = definitions.open(location.getName())) {
+            if (!storage.buckets().contains(location.getBucket())) {
+                throw new CommandException("bucket " + location.getBucket() + " not found in " + location.getName());
+            }
+        }
+        if (definitions.mounts().all().containsKey(path)) throw RemoteDefinitions.alreadyMounted(path);
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.flags.Flag;
+import dev.kelpfs.remote.MetadataRule;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.Progress;

@@ -1,9 +1,8 @@
-package dev.kelpfs.shell.remote;
+package dev.kelpfs.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kelpfs.remote.RemoteObject;
-import dev.kelpfs.shell.remote.MetadataRule.Action;
+import dev.kelpfs.remote.MetadataRule.Action;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.filer.RemoteEntry;
