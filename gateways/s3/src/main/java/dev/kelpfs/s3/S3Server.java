@@ -88,6 +88,7 @@ import dev.kelpfs.s3.setting.FixedSettings;
 import dev.kelpfs.s3.setting.LockHandlers;
 import dev.kelpfs.s3.setting.PolicyHandlers;
 import dev.kelpfs.s3.setting.PublicAccessHandlers;
+import dev.kelpfs.s3.setting.QuotaHandlers;
 import dev.kelpfs.s3.setting.VersioningHandlers;
 import dev.kelpfs.s3.signature.Authenticator;
 import dev.kelpfs.s3.signature.FormSignatures;
@@ -393,6 +394,7 @@ public final class S3Server implements AutoCloseable {
         AclHandlers acls = new AclHandlers(settings, tree, new AclRequests(identities));
         PolicyHandlers policies = new PolicyHandlers(settings);
         BucketTagHandlers tags = new BucketTagHandlers(settings);
+        QuotaHandlers quota = new QuotaHandlers(settings);
         LifecycleHandlers lifecycle = new LifecycleHandlers(settings);
         PublicAccessHandlers publicAccess = new PublicAccessHandlers(settings);
         LoggingHandlers logging = new LoggingHandlers(tree, settings);
@@ -422,6 +424,8 @@ public final class S3Server implements AutoCloseable {
                 entry(S3Operation.GET_BUCKET_CORS, cors::get),
                 entry(S3Operation.PUT_BUCKET_CORS, cors::put),
                 entry(S3Operation.DELETE_BUCKET_CORS, cors::delete),
+                entry(S3Operation.GET_BUCKET_QUOTA, quota::get),
+                entry(S3Operation.PUT_BUCKET_QUOTA, quota::put),
                 entry(S3Operation.GET_BUCKET_TAGGING, tags::get),
                 entry(S3Operation.PUT_BUCKET_TAGGING, tags::put),
                 entry(S3Operation.DELETE_BUCKET_TAGGING, tags::delete));

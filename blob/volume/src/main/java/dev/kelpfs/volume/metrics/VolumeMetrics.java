@@ -9,6 +9,8 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.Labels;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 /** The metrics of one volume server. Thread-safe. */
@@ -23,9 +25,9 @@ public final class VolumeMetrics {
     private final DistributionDataPoint localWriteSeconds;
     private final Counter events;
     private final PlainCounter disconnections;
-    private final PlainCounter readFailures;
-    private final PlainCounter invalidNeedles;
-    private final PlainCounter writeFailures;
+    private final LongAdder readFailures;
+    private final LongAdder invalidNeedles;
+    private final LongAdder writeFailures;
     private final DistributionDataPoint replicatedWriteSeconds;
     private final ReplicationMetrics replication;
     private final VacuumMetrics vacuums;
@@ -40,9 +42,12 @@ public final class VolumeMetrics {
         localWriteSeconds = requests.secondsOf("writeToLocalDisk");
         events = counter("handler_total", "request handler events", "type");
         disconnections = metrics.plainCounter("master_disconnections", "disconnections from a master");
-        readFailures = metrics.plainCounter("file_read_failures", "failed reads, excluding missing files");
-        invalidNeedles = metrics.plainCounter("file_read_invalid_needles", "records with corrupt content");
-        writeFailures = metrics.plainCounter("file_write_failures", "failed writes");
+        readFailures = metrics.plainCounter("file_read_failures", "failed reads, excluding missing files")
+                .series(Labels.EMPTY);
+        invalidNeedles = metrics.plainCounter("file_read_invalid_needles", "records with corrupt content")
+                .series(Labels.EMPTY);
+        writeFailures =
+                metrics.plainCounter("file_write_failures", "failed writes").series(Labels.EMPTY);
     }
 
     /** Registers a counter, appending {@code _total} to its name if missing. */

@@ -8,11 +8,13 @@ import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.operation.S3Operation;
 import dev.kelpfs.serving.MetricFactory;
+import dev.kelpfs.serving.PlainCounter;
 import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,7 @@ public final class Monitor {
 
     private static final String OTHER = "other";
     private static final double NANOS_PER_SECOND = 1e9;
+    private static final double NANOS_PER_MILLI = 1e6;
     private static final double FIRST_BUCKET_SECONDS = 0.001;
     private static final int BUCKETS = 18;
 
@@ -40,8 +43,10 @@ public final class Monitor {
     private final Map<String, GaugeDataPoint> inFlightGauges;
 
     private final Counter received;
-    private final Counter uploaded;
-    private final Counter deleted;
+    private final Counter sent;
+    private final Histogram firstByteMillis;
+    private final PlainCounter uploaded;
+    private final PlainCounter deleted;
 
     /** Registers all metrics. Only one gateway can use a given registry. */
     public Monitor(PrometheusRegistry registry, Ticker ticker, Optional<AuditLog> log, List<Listener> listeners) {
@@ -51,8 +56,17 @@ public final class Monitor {
         MetricFactory metrics = new MetricFactory(registry, PREFIX);
         requests = metrics.counter("request_total", "number of requests handled", "type", "code", "bucket");
         received = metrics.counter("bucket_traffic_received_bytes_total", "bytes received in request bodies", "bucket");
-        uploaded = metrics.counter("uploaded_objects", "number of objects uploaded", "bucket");
-        deleted = metrics.counter("deleted_objects", "number of objects deleted", "bucket");
+        sent = metrics.counter(
+                "bucket_traffic_sent_bytes_total", "bytes of objects in responses to downloads", "bucket");
+        firstByteMillis = metrics.histogram(
+                "time_to_first_byte_millisecond",
+                "time until the response to a download begins",
+                1,
+                BUCKETS,
+                "type",
+                "bucket");
+        uploaded = metrics.plainCounter("uploaded_objects", "number of objects uploaded");
+        deleted = metrics.plainCounter("deleted_objects", "number of objects deleted");
         seconds = metrics.histogram(
                 "request_seconds",
                 "time from receiving the request headers to sending the response headers",
@@ -108,7 +122,9 @@ public final class Monitor {
         inFlight.inc();
         try {
             Response response = handling.run();
-            completed(exchange, new Outcome(response.status(), exchange.rejectionCode, ""), ticker.nanos() - start);
+            long nanos = ticker.nanos() - start;
+            completed(exchange, new Outcome(response.status(), exchange.rejectionCode, ""), nanos);
+            countDownload(exchange, response, nanos);
             return response;
         } catch (WouldBlockException e) {
             // The request will be retried on a thread that may block.
@@ -137,14 +153,22 @@ public final class Monitor {
         for (Listener each : listeners) each.handled(exchange, outcome, nanos);
     }
 
+    private void countDownload(RequestContext exchange, Response response, long nanos) {
+        boolean isDownload = exchange.operation.orElse(null) == S3Operation.GET_OBJECT
+                && method(exchange).equals("GET");
+        if (!isDownload || response.status() / 100 != 2) return;
+        sent.labelValues(exchange.bucket()).inc(response.contentLength().orElse(0));
+        firstByteMillis.labelValues("GET", exchange.bucket()).observe(nanos / NANOS_PER_MILLI);
+    }
+
     private void countObjects(RequestContext exchange, String bucket) {
         Request request = exchange.request;
         if (request.contentLength() > 0) received.labelValues(bucket).inc(request.contentLength());
         switch (exchange.operation.orElse(S3Operation.GET_OBJECT)) {
             case PUT_OBJECT, COPY_OBJECT, POST_OBJECT, COMPLETE_MULTIPART_UPLOAD ->
-                uploaded.labelValues(bucket).inc();
-            case DELETE_OBJECT -> deleted.labelValues(bucket).inc();
-            case DELETE_OBJECTS -> deleted.labelValues(bucket).inc(exchange.deletions.size());
+                uploaded.increment("bucket", bucket);
+            case DELETE_OBJECT -> deleted.increment("bucket", bucket);
+            case DELETE_OBJECTS -> deleted.series(Labels.of("bucket", bucket)).add(exchange.deletions.size());
             default -> {}
         }
     }

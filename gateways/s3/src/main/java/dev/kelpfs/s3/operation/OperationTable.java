@@ -77,6 +77,8 @@ public final class OperationTable {
             entry("GET bucket intelligent-tiering", S3Operation.GET_BUCKET_INTELLIGENT_TIERING),
             entry("GET bucket requestpayment", S3Operation.GET_REQUEST_PAYMENT),
             entry("PUT bucket requestpayment", S3Operation.PUT_REQUEST_PAYMENT),
+            entry("GET bucket seaweedfs-quota", S3Operation.GET_BUCKET_QUOTA),
+            entry("PUT bucket seaweedfs-quota", S3Operation.PUT_BUCKET_QUOTA),
             entry("GET object attributes", S3Operation.GET_OBJECT_ATTRIBUTES),
             entry("GET object acl", S3Operation.GET_OBJECT_ACL),
             entry("PUT object acl", S3Operation.PUT_OBJECT_ACL),

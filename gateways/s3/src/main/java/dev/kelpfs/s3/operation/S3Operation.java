@@ -82,6 +82,9 @@ public enum S3Operation {
     GET_BUCKET_INTELLIGENT_TIERING(ActionKind.READ, "GetIntelligentTieringConfiguration"),
     GET_REQUEST_PAYMENT(ActionKind.READ, "GetBucketRequestPayment"),
     PUT_REQUEST_PAYMENT(ActionKind.ADMIN, "PutBucketRequestPayment"),
+    /** A SeaweedFS extension, like {@link #PUT_BUCKET_QUOTA}. */
+    GET_BUCKET_QUOTA(ActionKind.READ, "GetBucketQuota"),
+    PUT_BUCKET_QUOTA(ActionKind.ADMIN, "PutBucketQuota"),
     PUT_BUCKET_VERSIONING(ActionKind.WRITE, "PutBucketVersioning"),
     PUT_BUCKET_OBJECT_LOCK(ActionKind.WRITE, "PutBucketObjectLockConfiguration"),
     GET_OBJECT_RETENTION(ActionKind.READ, "GetObjectRetention"),
