@@ -4,6 +4,8 @@ import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.core.ByteRate;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.fs.FileApi;
+import dev.kelpfs.fs.FilerFiles;
 import dev.kelpfs.sync.follow.Change;
 import dev.kelpfs.sync.follow.Change.Located;
 import dev.kelpfs.sync.follow.ChangeTarget;
@@ -12,11 +14,13 @@ import dev.kelpfs.sync.follow.VersionedObjects;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /** Applies a filer's changes to a sink. */
 final class BackupTarget implements ChangeTarget {
     private final FilerClient source;
+    private final FileApi decrypted;
     private final Scope scope;
     private final SinkPaths paths;
     private final Sink sink;
@@ -42,6 +46,7 @@ final class BackupTarget implements ChangeTarget {
             ByteRate rate,
             long startNanos) {
         this.source = source;
+        this.decrypted = new FilerFiles(source, List.of());
         this.scope = scope;
         this.paths = paths;
         this.sink = sink;
@@ -140,9 +145,15 @@ final class BackupTarget implements ChangeTarget {
         if (!entry.getAttributes().getSymlinkTarget().isEmpty()) {
             throw new IOException(located.path() + " is a symbolic link, which a file backup cannot store");
         }
-        if (EntryContent.isConfidential(entry)) {
-            throw new IOException(located.path()
-                    + " was encrypted by the S3 gateway and stays readable only when replicated to another cluster");
+        Entry typed = EntryContent.withSseTypes(entry);
+        if (EntryContent.needsCustomerKey(typed))
+            throw new IOException(
+                    located.path() + " is encrypted with a customer's key (SSE-C), so only a filer sink can store it");
+        if (EntryContent.isEncryptedByGateway(typed)) {
+            // Fails before the sink is touched if the filer has no access to the key.
+            if (EntryContent.size(typed) > 0) source.keys(typed, 0, 1);
+            sink.put(path.get(), entry, (offset, length) -> rate.limit(decrypted.open(typed, offset, length)));
+            return;
         }
         sink.put(path.get(), entry, (offset, length) -> rate.limit(source.data().open(entry, offset, length)));
     }

@@ -42,13 +42,15 @@ final class ChunkReplicator implements AutoCloseable {
     private final Semaphore memory = new Semaphore(MEMORY_KIB, true);
     private final Semaphore slots;
     private final ByteRate rate;
+    private final Placement placement;
 
     /**
      * Creates a replicator.
      *
      * @param parallel the number of chunks to copy concurrently
      */
-    ChunkReplicator(FilerClient source, FilerClient target, int parallel, ByteRate rate) {
+    ChunkReplicator(FilerClient source, FilerClient target, int parallel, ByteRate rate, Placement placement) {
+        this.placement = placement;
         this.source = source;
         this.target = target;
         this.slots = new Semaphore(parallel);
@@ -150,7 +152,7 @@ final class ChunkReplicator implements AutoCloseable {
         }
     }
 
-    private static FileChunk copyNow(FileId id, FileChunk chunk, ChunkStore from, ChunkStore to) throws IOException {
+    private FileChunk copyNow(FileId id, FileChunk chunk, ChunkStore from, ChunkStore to) throws IOException {
         byte[] stored = new byte[0];
         int maxBytes = (int) chunk.getSize() + SLACK_BYTES;
         if (chunk.getSize() > 0) {
@@ -164,7 +166,7 @@ final class ChunkReplicator implements AutoCloseable {
                     + " bytes at the source, but its entry records " + chunk.getSize());
         }
         boolean isGzipped = chunk.getIsCompressed() && !isEncrypted;
-        FileId copy = to.put(new StoredForm(isGzipped ? gzip(stored) : stored, isGzipped, false), Placement.DEFAULT);
+        FileId copy = to.put(new StoredForm(isGzipped ? gzip(stored) : stored, isGzipped, false), placement);
         return chunk.toBuilder()
                 .clearFid()
                 .clearSourceFid()

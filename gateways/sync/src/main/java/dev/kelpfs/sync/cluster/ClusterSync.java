@@ -75,10 +75,7 @@ public final class ClusterSync implements AutoCloseable {
             Ticker ticker,
             RandomGenerator random)
             throws IOException {
-        if (a.filer.configuration().getSignature() == b.filer.configuration().getSignature()) {
-            throw new IOException(
-                    a.name + " and " + b.name + " share the same metadata store; there is nothing to replicate");
-        }
+        requireSeparate(a, b);
         ClusterSync sync = new ClusterSync();
         boolean isStarted = false;
         try {
@@ -91,10 +88,31 @@ public final class ClusterSync implements AutoCloseable {
         }
     }
 
+    static void requireSeparate(Side a, Side b) throws IOException {
+        if (a.filer.configuration().getSignature() == b.filer.configuration().getSignature()) {
+            throw new IOException(
+                    a.name + " and " + b.name + " share the same metadata store; there is nothing to replicate");
+        }
+    }
+
     private void follow(Side from, Side to, Limits limits, InstantSource clock, Ticker ticker, RandomGenerator random)
             throws IOException {
         Direction direction = Direction.of(from, to);
         OffsetStore offsets = new OffsetStore(to.filer, offsetKey(from.directory, direction.sourceSignature()));
+        directions.add(follow(from, to, direction, offsets, limits, clock, ticker, random));
+    }
+
+    /** Starts one direction. */
+    static Follower follow(
+            Side from,
+            Side to,
+            Direction direction,
+            OffsetStore offsets,
+            Limits limits,
+            InstantSource clock,
+            Ticker ticker,
+            RandomGenerator random)
+            throws IOException {
         if (from.from.isPresent()) offsets.setOffset(EpochNanos.of(from.from.get()));
         long earliest = offsets.earliestNanos();
         LocalChanges localChanges = new LocalChanges(
@@ -114,7 +132,7 @@ public final class ClusterSync implements AutoCloseable {
                 direction.scope(),
                 direction.targetSignature(),
                 limits.changes);
-        directions.add(ChangeFollower.start(options, from.filer, target, offsets, clock, ticker));
+        return ChangeFollower.start(options, from.filer, target, offsets, clock, ticker);
     }
 
     /** Returns the offset key: the directory, omitted for the root, followed by the signature as 4 big-endian bytes. */

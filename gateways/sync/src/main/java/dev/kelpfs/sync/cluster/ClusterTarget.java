@@ -68,8 +68,8 @@ final class ClusterTarget implements ChangeTarget {
         this.source = source;
         this.target = target;
         this.localChanges = localChanges;
-        this.replicator =
-                new ChunkReplicator(source, target, limits.chunks(), new ByteRate(limits.bytesPerSecond(), ticker));
+        this.replicator = new ChunkReplicator(
+                source, target, limits.chunks(), new ByteRate(limits.bytesPerSecond(), ticker), direction.placement());
         this.buckets = new TargetBuckets(direction, source, target, ticker);
         this.serverKey = new ServerKeyFile(direction, source, target);
         this.startNanos = startNanos;

@@ -1,5 +1,6 @@
 package dev.kelpfs.sync.cluster;
 
+import dev.kelpfs.client.Placement;
 import dev.kelpfs.sync.cluster.ClusterSync.Side;
 import dev.kelpfs.sync.follow.Change;
 import dev.kelpfs.sync.follow.Scope;
@@ -15,9 +16,16 @@ import java.util.List;
  * @param sourceSignature the signature of the source's metadata store
  * @param targetSignature the signature of the target's metadata store
  * @param appliesDeletions whether deletions at the source are applied to the target
+ * @param placement where the target stores data; empty fields follow its path rules
  */
 record Direction(
-        String name, Scope scope, Scope target, int sourceSignature, int targetSignature, boolean appliesDeletions) {
+        String name,
+        Scope scope,
+        Scope target,
+        int sourceSignature,
+        int targetSignature,
+        boolean appliesDeletions,
+        Placement placement) {
     String targetPath(String sourcePath) {
         return scope.pathBelow(target.directory(), sourcePath);
     }
@@ -30,7 +38,12 @@ record Direction(
                 Scope.of(to.filer(), to.directory(), to.excluded()),
                 from.filer().configuration().getSignature(),
                 to.filer().configuration().getSignature(),
-                to.appliesDeletions());
+                to.appliesDeletions(),
+                Placement.DEFAULT);
+    }
+
+    Direction placing(Placement other) {
+        return new Direction(name, scope, target, sourceSignature, targetSignature, appliesDeletions, other);
     }
 
     /** Returns the signatures to attach to a change when it is applied at the target. */

@@ -25,7 +25,7 @@ final class UnreadKeys {
         maintenance(keys);
         filer(keys);
         notification(keys);
-        replication(keys);
+
         return List.copyOf(keys);
     }
 
@@ -116,29 +116,5 @@ final class UnreadKeys {
         keys.addAll(KnownKey.ignored(FILER, "notification.gocdk_pub_sub", "topic_url", "sub_url"));
         keys.addAll(KnownKey.ignored(
                 FILER, "notification.webhook", "max_retries", "backoff_seconds", "max_backoff_seconds", "buffer_size"));
-    }
-
-    private static void replication(List<KnownKey> keys) {
-        keys.addAll(KnownKey.ignored(
-                TOOLS,
-                "sink.filer",
-                "enabled",
-                "grpcAddress",
-                "directory",
-                "replication",
-                "collection",
-                "ttlSec",
-                "is_incremental"));
-        keys.addAll(KnownKey.ignored(TOOLS, "sink.azure", "client_id"));
-        keys.addAll(KnownKey.ignored(
-                TOOLS,
-                "sink.backblaze",
-                "enabled",
-                "b2_account_id",
-                "b2_master_application_key",
-                "b2_region",
-                "bucket",
-                "directory",
-                "is_incremental"));
     }
 }

@@ -17,6 +17,7 @@ import dev.kelpfs.sync.backup.NamePatterns;
 import dev.kelpfs.sync.backup.Sink;
 import dev.kelpfs.sync.backup.SinkSettings;
 import dev.kelpfs.sync.backup.SinkSettings.EnabledSink;
+import dev.kelpfs.sync.backup.SinkSettings.FilerSink;
 import dev.kelpfs.sync.follow.Follower;
 import java.io.IOException;
 import java.time.ZoneId;
@@ -76,8 +77,12 @@ public final class FilerBackupCommand {
     private static boolean backUp(Invocation invocation, ToolRun tool)
             throws IOException, InvalidArgumentsException, ConfigurationException, InterruptedException {
         ProcessContext context = invocation.context();
-        EnabledSink chosen = sink(invocation, tool);
-        Backup.Options options = options(invocation, chosen);
+        Configuration configuration = ConfigurationFiles.of(invocation).load(List.of("replication"));
+        configuration.warnings().forEach(tool::printMessage);
+        Optional<FilerSink> cluster = SinkSettings.filer(configuration);
+        if (cluster.isPresent()) return backUp(invocation, tool, cluster.get());
+        EnabledSink chosen = SinkSettings.choose(configuration, context.disk().get(), context.files());
+        Backup.Options options = options(invocation, chosen.isDated());
         try (Sink sink = chosen.sink();
                 FilerClient filer = FilerAccess.await(invocation, tool, "filer");
                 Follower backup = Backup.start(
@@ -91,16 +96,27 @@ public final class FilerBackupCommand {
         }
     }
 
-    private static EnabledSink sink(Invocation invocation, ToolRun tool) throws ConfigurationException {
-        Configuration configuration = ConfigurationFiles.of(invocation).load(List.of("replication"));
-        configuration.warnings().forEach(tool::printMessage);
-        return SinkSettings.choose(
-                configuration,
-                invocation.context().disk().get(),
-                invocation.context().files());
+    private static boolean backUp(Invocation invocation, ToolRun tool, FilerSink sink)
+            throws IOException, InvalidArgumentsException, InterruptedException {
+        for (String flag : List.of("filerExcludeFileNames", "filerExcludePathPatterns", "filerExcludeFileName")) {
+            if (!invocation.flags().text(flag).isEmpty())
+                throw new InvalidArgumentsException(
+                        "-" + flag + " is not supported with [sink.filer], which can exclude only whole directories");
+        }
+        ProcessContext context = invocation.context();
+        Backup.Options options = options(invocation, false);
+        try (FilerClient source = FilerAccess.await(invocation, tool, "filer");
+                FilerClient target = FilerAccess.await(tool, List.of(sink.address()));
+                Follower backup = FilerSinks.of(invocation.flags().text("filer"), source, target, sink, options)
+                        .start(
+                                context.clock(),
+                                context.ticker(),
+                                context.random().get())) {
+            return FollowerRun.untilStopped(invocation, tool, List.of(backup));
+        }
     }
 
-    private static Backup.Options options(Invocation invocation, EnabledSink chosen) throws InvalidArgumentsException {
+    private static Backup.Options options(Invocation invocation, boolean isDated) throws InvalidArgumentsException {
         FlagValues flags = invocation.flags();
         Predicate<String> isExcluded = new NamePatterns(flags.list("filerExcludeFileNames"))
                 .onName()
@@ -111,7 +127,7 @@ public final class FilerBackupCommand {
                 FilerAccess.paths(flags, "filerExcludePaths"),
                 isExcluded,
                 flags.isOn("doDeleteFiles"),
-                chosen.isDated() ? Optional.of(ZoneId.systemDefault()) : Optional.empty(),
+                isDated ? Optional.of(ZoneId.systemDefault()) : Optional.empty(),
                 FollowerRun.bytesPerSecond(flags),
                 FollowerRun.from(invocation),
                 flags.isOn("initialSnapshot"));

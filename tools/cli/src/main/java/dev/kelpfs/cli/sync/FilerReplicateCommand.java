@@ -14,6 +14,7 @@ import dev.kelpfs.sync.backup.Backup;
 import dev.kelpfs.sync.backup.Sink;
 import dev.kelpfs.sync.backup.SinkSettings;
 import dev.kelpfs.sync.backup.SinkSettings.EnabledSink;
+import dev.kelpfs.sync.backup.SinkSettings.FilerSink;
 import dev.kelpfs.sync.follow.ChangeQueue;
 import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.sync.notify.NotificationSettings;
@@ -24,7 +25,7 @@ import java.util.Optional;
 
 /** The {@code weed filer.replicate} command. Source: docs/protocol/command-line.md, Commands. */
 public final class FilerReplicateCommand {
-    private static final int GRPC_PORT_OFFSET = 10_000;
+
     private static final String SOURCE = "source.filer";
 
     public static final Command COMMAND = Command.named("filer.replicate", "replicate file changes from a Kafka topic")
@@ -41,23 +42,14 @@ public final class FilerReplicateCommand {
             throws IOException, InvalidArgumentsException, ConfigurationException, InterruptedException {
         Configuration configuration = ConfigurationFiles.of(invocation).load(List.of("replication", "notification"));
         configuration.warnings().forEach(tool::printMessage);
-        ServerAddress source = source(configuration);
+        ServerAddress source = SinkSettings.grpcAddress(configuration, SOURCE);
+        Optional<FilerSink> cluster = SinkSettings.filer(configuration);
+        if (cluster.isPresent()) return replicate(invocation, tool, configuration, source, cluster.get());
         EnabledSink chosen = SinkSettings.choose(
                 configuration,
                 invocation.context().disk().get(),
                 invocation.context().files());
-        String directory = configuration.text(SOURCE + ".directory", "/");
-        if (!directory.startsWith("/"))
-            throw new ConfigurationException(SOURCE + ".directory must start with /, got " + directory);
-        Backup.Options options = new Backup.Options(
-                directory,
-                configuration.stringList(SOURCE + ".excludeDirectories"),
-                path -> false,
-                true,
-                chosen.isDated() ? Optional.of(ZoneId.systemDefault()) : Optional.empty(),
-                FollowerRun.bytesPerSecond(invocation.flags()),
-                Optional.empty(),
-                false);
+        Backup.Options options = options(invocation, configuration, chosen.isDated());
         try (Sink sink = chosen.sink();
                 ChangeQueue queue =
                         NotificationSettings.openSource(configuration, "filer.replicate " + sink.address());
@@ -68,22 +60,30 @@ public final class FilerReplicateCommand {
         }
     }
 
-    /** Parses the filer's gRPC address. The HTTP port is derived from it unless both ports are given. */
-    private static ServerAddress source(Configuration configuration) throws ConfigurationException {
-        String text = configuration.text(SOURCE + ".grpcAddress", "");
-        int colon = text.lastIndexOf(':');
-        String ports = text.substring(colon + 1);
-        try {
-            if (colon < 1) throw new IllegalArgumentException("missing port");
-            if (ports.contains(".")) return ServerAddress.parse(text);
-            int port = Integer.parseInt(ports);
-            return ServerAddress.parse(text.substring(0, colon) + ":"
-                    + (port > GRPC_PORT_OFFSET ? port - GRPC_PORT_OFFSET : port) + "." + port);
-        } catch (IllegalArgumentException e) {
-            throw new ConfigurationException(
-                    SOURCE + ".grpcAddress must be the filer's gRPC address, e.g. localhost:18888, got \"" + text
-                            + "\"",
-                    e);
+    private static boolean replicate(
+            Invocation invocation, ToolRun tool, Configuration configuration, ServerAddress address, FilerSink sink)
+            throws IOException, InvalidArgumentsException, ConfigurationException, InterruptedException {
+        Backup.Options options = options(invocation, configuration, false);
+        String group = "filer.replicate filer:" + sink.address() + sink.directory();
+        try (ChangeQueue queue = NotificationSettings.openSource(configuration, group);
+                FilerClient source = FilerAccess.await(tool, List.of(address));
+                FilerClient target = FilerAccess.await(tool, List.of(sink.address()));
+                Follower follower = FilerSinks.of(address.toString(), source, target, sink, options)
+                        .startFromQueue(queue, invocation.context().ticker())) {
+            return FollowerRun.untilStopped(invocation, tool, List.of(follower));
         }
+    }
+
+    private static Backup.Options options(Invocation invocation, Configuration configuration, boolean isDated)
+            throws InvalidArgumentsException, ConfigurationException {
+        return new Backup.Options(
+                SinkSettings.directory(configuration, SOURCE),
+                configuration.stringList(SOURCE + ".excludeDirectories"),
+                path -> false,
+                true,
+                isDated ? Optional.of(ZoneId.systemDefault()) : Optional.empty(),
+                FollowerRun.bytesPerSecond(invocation.flags()),
+                Optional.empty(),
+                false);
     }
 }

@@ -159,13 +159,14 @@ class FilerShellCommandsIT {
                     .setDirectory("/buckets/versions")
                     .setEntry(plain.toBuilder()
                             .setName("secret")
-                            .setChunks(0, plain.getChunks(0).toBuilder().setSseType(SSEType.SSE_S3)))
+                            .setChunks(0, plain.getChunks(0).toBuilder().setSseType(SSEType.SSE_C)))
                     .build());
             Await.until(
                     "the file that cannot be backed up is reported, " + saving.status(),
                     Await.MAX_TIMEOUT,
                     () -> saving.status().failed() == 1);
-            assertThat(saving.status().toString()).contains("/buckets/versions/secret was encrypted by the S3 gateway");
+            assertThat(saving.status().toString())
+                    .contains("/buckets/versions/secret is encrypted with a customer's key");
             try (Stream<Path> all = Files.list(backup.path())) {
                 assertThat(all.map(path -> path.getFileName().toString()).filter(name -> !name.startsWith(".")))
                         .containsExactly("comes");
@@ -320,6 +321,32 @@ class FilerShellCommandsIT {
                         .isInstanceOf(IOException.class)
                         .hasMessageContaining("nowhere");
             }
+        }
+    }
+
+    @Test
+    void backblazeSinkUsesTheS3Api() throws Exception {
+        try (FlakyStorage storage = new FlakyStorage("a", new byte[1])) {
+            storage.disableFaults();
+            Configuration sinks = Configuration.of(Map.of(
+                    "WEED_SINK_BACKBLAZE_ENABLED",
+                    "true",
+                    "WEED_SINK_BACKBLAZE_BUCKET",
+                    "b",
+                    "WEED_SINK_BACKBLAZE_DIRECTORY",
+                    "/kelp",
+                    "WEED_SINK_BACKBLAZE_B2_REGION",
+                    "us-west-002",
+                    "WEED_SINK_BACKBLAZE_ENDPOINT",
+                    storage.endpoint()));
+            try (Sink sink = SinkSettings.choose(sinks, RealDisk.create(), file -> Optional.empty())
+                    .sink()) {
+                Entry file = Entry.newBuilder()
+                        .setAttributes(FuseAttributes.newBuilder().setFileSize(1))
+                        .build();
+                sink.put("file", file, (_, _) -> new ByteArrayInputStream(new byte[] {7}));
+            }
+            assertThat(storage.has("kelp/file", new byte[] {7})).isTrue();
         }
     }
 

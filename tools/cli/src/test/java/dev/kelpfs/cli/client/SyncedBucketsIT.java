@@ -18,10 +18,15 @@ import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.serving.ServerSettings;
 import dev.kelpfs.sync.backup.Backup;
 import dev.kelpfs.sync.backup.LocalSink;
+import dev.kelpfs.sync.backup.SinkSettings;
+import dev.kelpfs.sync.backup.SinkSettings.FilerSink;
 import dev.kelpfs.sync.cluster.ClusterSync;
 import dev.kelpfs.sync.cluster.ClusterSync.Limits;
 import dev.kelpfs.sync.cluster.ClusterSync.Side;
+import dev.kelpfs.sync.cluster.OneWaySync;
 import dev.kelpfs.sync.cluster.Verification;
+import dev.kelpfs.sync.follow.Change;
+import dev.kelpfs.sync.follow.Change.Located;
 import dev.kelpfs.sync.follow.DesiredState;
 import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.sync.follow.ReportFiles;
@@ -172,6 +177,91 @@ class SyncedBucketsIT {
                 assertThat(b.send("GET", bucket + "/gone", "").statusCode()).isEqualTo(404);
             }
         }
+    }
+
+    @Test
+    void backupDecryptsObjectsWithServerManagedKeys(TestDirectory backups) throws Exception {
+        a.sendOk("PUT", "/sealed", "");
+        a.sendOk("PUT", "/sealed/file", "plain text", "x-amz-server-side-encryption", "AES256");
+        a.sendOk("PUT", "/sealed/empty", "", "x-amz-server-side-encryption", "AES256");
+        Backup.Options options = new Backup.Options(
+                "/buckets/sealed", List.of(), _ -> false, true, Optional.empty(), 0, Optional.empty(), false);
+        try (Follower _ = Backup.start(
+                a.filer,
+                new LocalSink(RealDisk.create(), backups.path()),
+                options,
+                InstantSource.system(),
+                Ticker.system(),
+                new SplittableRandom(1))) {
+            Await.until(
+                    "both objects are backed up",
+                    Await.MAX_TIMEOUT,
+                    () -> Files.exists(backups.resolve("file")) && Files.exists(backups.resolve("empty")));
+        }
+        assertThat(backups.resolve("file")).hasContent("plain text");
+    }
+
+    @Test
+    void filerSinkKeepsSeparateOffsetsAndAppliesItsPlacement() throws Exception {
+        a.filer.data().store("/origin/file", new ByteArrayInputStream(new byte[] {1, 2}), Entry.getDefaultInstance());
+        for (String directory : List.of("/first", "/second")) {
+            try (Follower _ =
+                    filerSink(directory).start(InstantSource.system(), Ticker.system(), new SplittableRandom())) {
+                Await.until(
+                        "the file is in " + directory,
+                        Await.MAX_TIMEOUT,
+                        () -> b.filer.find(directory + "/file").isPresent());
+            }
+        }
+        assertThat(b.cluster.shell("collection.list").out()).contains("mirror");
+
+        Located file = new Located("/origin/file", a.filer.find("/origin/file").orElseThrow());
+        try (FakeChangeQueue queue = new FakeChangeQueue(List.of());
+                Follower _ = filerSink("/queued").startFromQueue(queue, Ticker.system())) {
+            queue.send(List.of(new Change(1, Optional.empty(), Optional.of(file), List.of())));
+            queue.awaitConfirmed();
+        }
+        assertThat(b.filer.data().open(b.filer.find("/queued/file").orElseThrow()))
+                .hasBinaryContent(new byte[] {1, 2});
+    }
+
+    private static OneWaySync filerSink(String directory) throws Exception {
+        FilerSink sink = SinkSettings.filer(Configuration.of(Map.of(
+                        "WEED_SINK_FILER_ENABLED",
+                        "true",
+                        "WEED_SINK_FILER_GRPCADDRESS",
+                        "localhost:18888",
+                        "WEED_SINK_FILER_DIRECTORY",
+                        directory,
+                        "WEED_SINK_FILER_COLLECTION",
+                        "mirror")))
+                .orElseThrow();
+        return new OneWaySync(a.side("a", "/origin"), b.side("b", sink.directory()), sink.placement(), 0);
+    }
+
+    @Test
+    void quotaIsSetThroughS3AndEnforced() throws Exception {
+        String quota = "/limited?seaweedfs-quota";
+        String body = "{\"quota_size\":%s,\"quota_unit\":\"%s\",\"quota_enabled\":%s}";
+        a.sendOk("PUT", "/limited", "");
+        a.sendOk("PUT", quota, body.formatted(1, "kb", true));
+        assertThat(a.send("GET", quota, "").body()).isEqualTo(body.formatted(1024, "B", true));
+        assertThat(a.send("PUT", "/limited/large", "x".repeat(2000)).body()).contains("quota of 1024 bytes exceeded");
+
+        a.sendOk("PUT", quota, body.formatted(1, "KB", false));
+        a.sendOk("PUT", "/limited/large", "x".repeat(2000));
+        for (String wrong : List.of(
+                "[",
+                "{}",
+                body.formatted(-1, "B", true),
+                body.formatted(1, "PB", true),
+                body.formatted(1L << 40, "TB", true),
+                body.formatted(1, "B", null)))
+            assertThat(a.send("PUT", quota, wrong).statusCode()).as(wrong).isEqualTo(400);
+        assertThat(a.send("GET", quota, "").body()).isEqualTo(body.formatted(1024, "B", false));
+
+        a.sendOk("PUT", quota, "{\"quota_size\":0}");
+        assertThat(a.send("GET", quota, "").body()).isEqualTo(body.formatted(0, "B", false));
     }
 
     @Test
