@@ -90,7 +90,11 @@ final class Commands {
                 CompactCommand.COMMAND,
                 ExportCommand.COMMAND,
                 VersionCommand.COMMAND,
-                Command.unsupported("worker", "maintenance worker for admin"),
+                Command.unsupported(
+                        "worker",
+                        "maintenance worker for admin",
+                        "the masters run maintenance, so no worker is needed. Set -garbageThreshold (vacuum),"
+                                + " -autoEncode (erasure coding) and -repairAfter (repair) on weed master, and schedule other shell commands in [master.maintenance] of master.toml"),
                 Command.unsupported("iam", "standalone IAM API"),
                 Command.unsupported("mq.broker", "message queue broker"),
                 Command.unsupported("mq.agent", "message queue agent"),

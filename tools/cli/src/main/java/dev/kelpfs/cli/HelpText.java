@@ -101,7 +101,7 @@ final class HelpText {
     }
 
     static String unsupportedMessage(Command command) {
-        return "weed " + command.name() + " is not supported in this release: " + command.summary()
+        return "weed " + command.name() + " is not supported in this release: " + command.description()
                 + ". Run 'weed help' for the available commands.";
     }
 

@@ -2,14 +2,20 @@ package dev.kelpfs.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.kelpfs.cli.client.InProcessCluster;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -71,7 +77,8 @@ class FilerToolsIT {
                             filer + "/backup/"))
                     .as(world::err)
                     .isEqualTo(ExitCode.OK);
-            assertThat(cluster.shell("fs.verify -v /backup").out()).contains("/backup/large needles:3 verified");
+            assertThat(cluster.shell("fs.verify -v -concurrency=2 /backup").out())
+                    .contains("/backup/large needles:3 verified");
             assertThat(run("filer.copy", "-volumeServerAccess=far", large.toString(), filer + "/backup/"))
                     .isEqualTo(ExitCode.USAGE);
 
@@ -104,6 +111,43 @@ class FilerToolsIT {
         }
     }
 
+    @Test
+    void indexFollowsRenamesAndOutlastsFailures(TestDirectory directory) throws Exception {
+        Map<String, String> documents = new ConcurrentHashMap<>();
+        AtomicBoolean isReady = new AtomicBoolean();
+        HttpServer search = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        search.createContext("/files/_doc/", exchange -> {
+            try (exchange) {
+                String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+                boolean isAccepted = isReady.getAndSet(true);
+                if (isAccepted)
+                    documents.compute(exchange.getRequestURI().getPath(), (_, _) -> body.isEmpty() ? null : body);
+                exchange.sendResponseHeaders(isAccepted ? 200 : 503, -1);
+            }
+        });
+        search.start();
+        try (InProcessCluster cluster = new InProcessCluster(directory)) {
+            String filer = "-filer=" + cluster.startFiler().address().withBothPorts();
+            cluster.shell("fs.mkdir /kept; fs.mkdir /old; fs.mv /old /new");
+
+            assertThat(run(
+                            "filer.meta.tail",
+                            filer,
+                            "-timeAgo=1h",
+                            "-untilTimeAgo=1ns",
+                            "-es.index=files",
+                            "-es=http://127.0.0.1:" + search.getAddress().getPort()))
+                    .as(world::err)
+                    .isEqualTo(ExitCode.OK);
+
+            assertThat(String.join("", documents.values()))
+                    .contains("{\"dir\":\"/\",\"name\":\"kept\",\"isDir\":true", "\"new\"")
+                    .doesNotContain("\"old\"");
+        } finally {
+            search.stop(0);
+        }
+    }
+
     /** In these tests, a command that runs until stopped is told to stop as soon as it follows changes. */
     @Test
     void migrationSucceedsOnlyAfterFinalVerification(TestDirectory directory) throws Exception {
@@ -119,7 +163,9 @@ class FilerToolsIT {
             assertThat(copyTo(target, "filer.migrate", filer, "-to=" + target))
                     .as(world::err)
                     .isEqualTo(ExitCode.DIFFERENT);
-            assertThat(world.out()).contains("the migration is not finished");
+            assertThat(world.out())
+                    .as("the backup had every entry when it exited")
+                    .contains("copied 0 entries", "the migration is not finished");
             cluster.shell("fs.mkdir /last");
             assertThat(copyTo(target, "filer.migrate", filer, "-to=" + target, "-final"))
                     .as(world::err)

@@ -100,6 +100,14 @@ class WeedTest {
     }
 
     @Test
+    void workerNamesTheSettingsThatReplaceIt() {
+        FakeWorld own = new FakeWorld();
+        assertThat(new Weed(Commands.all(), own.context()).run(List.of("worker", "-admin=localhost:23646")))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(own.err()).contains("the masters run maintenance", "-garbageThreshold", "[master.maintenance]");
+    }
+
+    @Test
     void recognizesEverySeaweedSubcommand() {
         for (String name : List.of(
                 "mini",

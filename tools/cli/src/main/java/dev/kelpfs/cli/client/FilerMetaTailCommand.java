@@ -1,6 +1,5 @@
 package dev.kelpfs.cli.client;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.FilerAccess;
@@ -22,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -45,10 +45,12 @@ public final class FilerMetaTailCommand {
                             "",
                             "show only names that match this pattern, such as *.jpg;"
                                     + " a pattern with a slash matches full paths"),
-                    Flag.text("es", "", "Elasticsearch servers in which to index the entries")
-                            .ignored("Elasticsearch indexing"),
-                    Flag.text("es.index", "seaweedfs", "Elasticsearch index name")
-                            .ignored("Elasticsearch indexing"))
+                    Flag.text(
+                                    "es",
+                                    "",
+                                    "comma-separated Elasticsearch URLs; index the entries there instead of printing changes")
+                            .secret(),
+                    Flag.text("es.index", "seaweedfs", "Elasticsearch index name"))
             .quiet()
             .runs(ToolRun.of(FilerMetaTailCommand::print));
 
@@ -66,37 +68,47 @@ public final class FilerMetaTailCommand {
                 .setPathPrefix(flags.text("pathPrefix"))
                 .setSinceNs(EpochNanos.of(now.minus(flags.duration("timeAgo"))));
         if (!until.isZero()) request.setUntilNs(EpochNanos.of(now.minus(until)));
-        try (FilerClient filer = FilerAccess.connect(invocation, tool, "filer")) {
+        List<String> servers = flags.list("es");
+        try (SearchIndex index = servers.isEmpty() ? null : SearchIndex.of(servers, flags.text("es.index"));
+                FilerClient filer = FilerAccess.connect(invocation, tool, "filer")) {
+            PrintStream out = invocation.context().out();
+            JsonFormat.Printer json = JsonFormat.printer().alwaysPrintFieldsWithNoPresence();
+            Output output = index == null ? change -> out.println(json.print(change)) : index::apply;
             while (true) {
                 try (ChangeStream changes = filer.follow(request.build())) {
-                    print(changes, request, filter, invocation.context().out());
+                    forward(changes, request, filter, output, out);
                     return true;
                 } catch (FilerException failure) {
-                    if (failure.reason() != FilerException.Reason.REJECTED)
-                        tool.printMessage(String.valueOf(failure.getMessage()));
-                    else throw failure;
+                    if (failure.reason() == FilerException.Reason.REJECTED) throw failure;
+                    tool.printMessage(String.valueOf(failure.getMessage()));
+                } catch (SearchIndex.UnavailableException failure) {
+                    tool.printMessage(String.valueOf(failure.getMessage()));
                 }
-                if (invocation.context().out().checkError()) return false;
+                if (out.checkError()) return false;
                 invocation.context().ticker().sleep(RECONNECT_BACKOFF);
             }
         }
     }
 
+    private interface Output {
+        void accept(SubscribeMetadataResponse change) throws IOException;
+    }
+
     /**
-     * Prints changes until the stream ends.
+     * Passes changes to the output until the stream ends.
      *
      * @param request updated with the timestamp of each processed change, so that a reconnect resumes from there
      */
-    private static void print(
+    private static void forward(
             ChangeStream changes,
             SubscribeMetadataRequest.Builder request,
             Predicate<SubscribeMetadataResponse> filter,
+            Output output,
             PrintStream out)
-            throws FilerException, InvalidProtocolBufferException {
-        JsonFormat.Printer json = JsonFormat.printer().alwaysPrintFieldsWithNoPresence();
+            throws IOException {
         for (Optional<SubscribeMetadataResponse> next = changes.next(); next.isPresent(); next = changes.next()) {
             SubscribeMetadataResponse change = next.get();
-            if (change.hasEventNotification() && filter.test(change)) out.println(json.print(change));
+            if (change.hasEventNotification() && filter.test(change)) output.accept(change);
             request.setSinceNs(Math.max(request.getSinceNs(), change.getTsNs()));
             if (out.checkError()) return;
         }

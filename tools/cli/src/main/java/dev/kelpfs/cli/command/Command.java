@@ -54,7 +54,12 @@ public record Command(
 
     /** Declares a SeaweedFS subcommand that is reported as unsupported rather than unknown. */
     public static Command unsupported(String name, String summary) {
-        return named(name, summary).description(summary).runs(UNSUPPORTED);
+        return unsupported(name, summary, summary);
+    }
+
+    /** Like {@link #unsupported(String, String)}, with an explanation of what replaces the command. */
+    public static Command unsupported(String name, String summary, String explanation) {
+        return named(name, summary).description(explanation).runs(UNSUPPORTED);
     }
 
     public boolean isSupported() {

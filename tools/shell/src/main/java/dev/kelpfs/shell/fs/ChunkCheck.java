@@ -17,14 +17,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 
 /** Verifies that a chunk exists on every replica of its volume. Use one instance per command. Thread-safe. */
 public final class ChunkCheck {
+    static final int DEFAULT_CONCURRENCY = 128;
+
     private final Admin admin;
+    private final int concurrency;
+    private final Map<ServerAddress, Semaphore> slots = new ConcurrentHashMap<>();
     private final Map<VolumeId, List<ServerAddress>> holders = new ConcurrentHashMap<>();
 
     public ChunkCheck(Admin admin) {
+        this(admin, DEFAULT_CONCURRENCY);
+    }
+
+    /** Creates a check that sends at most {@code concurrency} concurrent requests to each volume server. */
+    ChunkCheck(Admin admin, int concurrency) {
         this.admin = admin;
+        this.concurrency = concurrency;
     }
 
     /**
@@ -52,6 +63,9 @@ public final class ChunkCheck {
                 .setVolumeId(id.volume().bits())
                 .setNeedleId(id.key().bits())
                 .build();
+        Semaphore free = slots.computeIfAbsent(server, _ -> new Semaphore(concurrency));
+        // Bounded by the timeouts of the requests that hold the slots.
+        free.acquireUninterruptibly();
         try {
             VolumeNeedleStatusResponse status = admin.servers()
                     .volumeServer(
@@ -68,6 +82,8 @@ public final class ChunkCheck {
             return ErrorCode.of(e) == ErrorCode.VOLUME_NOT_FOUND && isReadable(id)
                     ? Optional.empty()
                     : Optional.of(reason);
+        } finally {
+            free.release();
         }
     }
 

@@ -20,6 +20,8 @@ import java.util.concurrent.TimeUnit;
 
 /** The {@code fs.verify} command. */
 final class FsVerifyCommand {
+    private static final int MAX_CONCURRENCY = 10_000;
+
     static final ShellCommand COMMAND = ShellCommand.named(
                     "fs.verify", "verify that file data exists on the volume servers")
             .description("""
@@ -33,6 +35,11 @@ final class FsVerifyCommand {
                             "metadataFromLog",
                             false,
                             "with -modifyTimeAgo: find files from the change log instead of scanning directories"),
+                    Flag.integer(
+                            "concurrency",
+                            0,
+                            "maximum number of concurrent checks per volume server; 0 for "
+                                    + ChunkCheck.DEFAULT_CONCURRENCY),
                     CommandRun.FORMAT)
             .takesArguments()
             .runs(FsVerifyCommand::run);
@@ -41,6 +48,7 @@ final class FsVerifyCommand {
 
     private static void run(CommandRun run) throws CommandException, IOException {
         boolean json = run.wantsJson();
+        int concurrency = (int) run.flags().integer("concurrency", 0, MAX_CONCURRENCY, CommandException::new);
         FilerClient filer = run.filer();
         String path = Paths.oneOrCurrent(run);
         if (!Selection.isDirectory(filer, path)) throw new CommandException(path + " is not a directory");
@@ -67,7 +75,10 @@ final class FsVerifyCommand {
             // The total is unknown when only a subset of files is checked.
             if (path.equals("/") && age.isZero())
                 progress.withTotal(CollectionTotals.files(run.admin().masters().cluster()), 0);
-            new FileVerification(filer, new ChunkCheck(run.admin()))
+            new FileVerification(
+                            filer,
+                            new ChunkCheck(
+                                    run.admin(), concurrency == 0 ? ChunkCheck.DEFAULT_CONCURRENCY : concurrency))
                     .check(
                             files,
                             entry -> isFromLog || entry.getAttributes().getMtime() >= since,
