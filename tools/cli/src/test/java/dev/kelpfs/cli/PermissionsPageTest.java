@@ -1,12 +1,9 @@
 package dev.kelpfs.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kelpfs.s3.operation.S3Operation;
 import dev.kelpfs.serving.PermissionTables;
+import dev.kelpfs.testkit.GeneratedPage;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -19,8 +16,7 @@ import org.junit.jupiter.api.Test;
  * regenerate it.
  */
 class PermissionsPageTest {
-    private static final Path PAGE =
-            Path.of("").toAbsolutePath().getParent().getParent().resolve("docs/permissions.md");
+
     private static final int MEBIBYTE = 1 << 20;
 
     private static final String HEADER = """
@@ -63,11 +59,7 @@ class PermissionsPageTest {
 
     @Test
     void pageMatchesTables() throws IOException {
-        String expected = page();
-        if ("1".equals(System.getenv("KELP_WRITE_DOCS"))) Files.writeString(PAGE, expected);
-        assertThat(Files.readString(PAGE))
-                .as("run this test with KELP_WRITE_DOCS=1 to regenerate the page")
-                .isEqualTo(expected);
+        GeneratedPage.check("permissions.md", page());
     }
 
     private static String page() {
