@@ -13,7 +13,6 @@ final class UnreadKeys {
     private static final Set<String> FILER = Set.of("filer");
     private static final Set<String> FILER_AND_S3 = Set.of("filer", "s3");
     private static final Set<String> ADMIN = Set.of("admin");
-    private static final Set<String> TOOLS = Set.of("tools");
 
     static final List<KnownKey> ALL = all();
 
