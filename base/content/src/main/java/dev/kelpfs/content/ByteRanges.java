@@ -3,9 +3,10 @@ package dev.kelpfs.content;
 import dev.kelpfs.content.RangeResponses.RangeRules;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Parses the {@code Range} header of a request against a body of known length. Signed numbers are rejected. */
-final class ByteRanges {
+public final class ByteRanges {
     /** Maximum number of ranges per request. */
     static final int MAX_RANGES = 1000;
 
@@ -16,6 +17,13 @@ final class ByteRanges {
     private static final long MALFORMED = -2;
 
     private ByteRanges() {}
+
+    /** Returns the range that a {@code Range} header selects from a body of this length, if it selects exactly one. */
+    public static Optional<BodyRange> single(String header, long total) {
+        return parse(header, total, RangeRules.STANDARD) instanceof Requested.Single(var range)
+                ? Optional.of(range)
+                : Optional.empty();
+    }
 
     /** The result of parsing a {@code Range} header. */
     sealed interface Requested {
@@ -105,8 +113,8 @@ final class ByteRanges {
      * @param start offset of the first byte
      * @param length length in bytes, at least 1
      */
-    record BodyRange(long start, long length) {
-        BodyRange {
+    public record BodyRange(long start, long length) {
+        public BodyRange {
             if (start < 0 || length < 1)
                 throw new IllegalArgumentException("invalid range: length " + length + ", start " + start);
         }

@@ -3,6 +3,7 @@ package dev.kelpfs.http.client;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.tls.PeerHttpSettings;
 import dev.kelpfs.http.HttpRuntime;
+import dev.kelpfs.http.Response;
 import dev.kelpfs.http.TlsLayer;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
@@ -17,6 +18,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * An HTTP client for server-to-server requests, with connection pooling. Each event loop opens at most 64 connections
@@ -57,6 +59,22 @@ public final class PeerClient implements AutoCloseable {
      */
     public void send(PeerRequest request, Consumer<PeerOutcome> callback) {
         start(new BufferedExchange(request, callback));
+    }
+
+    /**
+     * Like {@link #send}, but for a response that is passed on to a client. Exactly one callback is called.
+     *
+     * @param maxBytes a longer body fails the exchange
+     * @param headerFilter selects the headers to keep
+     * @param onResponse must send or release the response
+     */
+    public void relay(
+            PeerRequest request,
+            int maxBytes,
+            Predicate<CharSequence> headerFilter,
+            Consumer<Response> onResponse,
+            Consumer<PeerOutcome.Failed> onFailure) {
+        start(new RelayedExchange(request, maxBytes, headerFilter, onResponse, onFailure));
     }
 
     /**

@@ -160,8 +160,11 @@ public final class EcVolume {
         ShardFile shard = acquire(number);
         if (shard == null) return false;
         try {
+            int start = target.position();
+            // Handing the read to a disk thread costs more than copying from the page cache.
+            if (target.isDirect() && shard.readNow(target, offset)) return true;
             return DiskTask.run(shard.directory().context().diskThreads(), () -> {
-                shard.read(target, offset);
+                shard.read(target, offset + target.position() - start);
                 return true;
             });
         } finally {

@@ -67,19 +67,39 @@ public final class ErasureCodedVolume {
     /**
      * Looks up a file without blocking; reading its record may still block.
      *
-     * @return {@link Lookup.WouldBlock} if the lookup would block
+     * @return empty if the caller must use {@link #find}: the file is missing, or the lookup would block or has failed
      */
-    public Lookup findNow(NeedleKey key) throws IOException {
-        if (!journals.isDone(volume.id()) || volume.isSuperseded()) return new Lookup.WouldBlock();
+    public Optional<FoundNeedle> findNow(NeedleKey key) {
+        if (!journals.isDone(volume.id()) || volume.isSuperseded()) return Optional.empty();
+        try {
+            long entry = volume.findNow(key.bits());
+            return entry == EcVolume.WOULD_BLOCK ? Optional.empty() : lookup(key, entry);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns false if the file is known to be missing or deleted. Never blocks. */
+    public boolean mayHave(NeedleKey key) throws IOException {
         long entry = volume.findNow(key.bits());
-        return entry == EcVolume.WOULD_BLOCK ? new Lookup.WouldBlock() : lookup(key, entry);
+        return entry == EcVolume.WOULD_BLOCK || IndexEntry.isLive(entry);
+    }
+
+    /**
+     * Returns the {@code host:port} of the server that stores a byte of the data file. Never blocks.
+     *
+     * @return empty if this server stores it, or no holder is known without a lookup
+     */
+    public Optional<String> remoteHolder(long offset) {
+        int shard = volume.layout().ranges(offset, 1).getFirst().shard();
+        return ShardBits.has(volume.shardBits(), shard) ? Optional.empty() : reads.cachedHolder(volume.id(), shard);
     }
 
     /** Looks up a file; may block. Returns empty if it does not exist or was deleted. */
     public Optional<FoundNeedle> find(NeedleKey key) throws IOException {
         if (!journals.isDone(volume.id())) journals.await(volume);
         if (volume.isSuperseded()) throw new IOException("the local shards of volume " + volume.id() + " are stale");
-        return found(lookup(key, volume.find(key.bits())));
+        return lookup(key, volume.find(key.bits()));
     }
 
     /**
@@ -92,7 +112,8 @@ public final class ErasureCodedVolume {
         long entry = volume.find(key.bits());
         if (!IndexEntry.isLive(entry)) return Optional.empty();
         FoundNeedle.Location location =
-                found(lookup(key, entry, reads.stored(volume))).orElseThrow().location();
+                lookup(key, entry, reads.stored(volume)).orElseThrow().location();
+        reads.forgetMetadata();
         healing.requireRecoverable(location);
         long bytes = volume.parameters().version().recordBytes(IndexEntry.bodyBytes(entry));
         int recordShards = 0;
@@ -102,7 +123,7 @@ public final class ErasureCodedVolume {
         int suspects = recordShards;
         try {
             for (int excluded : exclusions(recordShards)) {
-                Optional<FoundNeedle> found = found(lookup(key, entry, reads.without(volume, key.bits(), excluded)));
+                Optional<FoundNeedle> found = lookup(key, entry, reads.without(volume, key.bits(), excluded));
                 try {
                     found.orElseThrow().verify();
                     suspects = excluded;
@@ -139,28 +160,12 @@ public final class ErasureCodedVolume {
         return List.copyOf(masks);
     }
 
-    private static Optional<FoundNeedle> found(Lookup lookup) {
-        return lookup instanceof Lookup.Found(var needle) ? Optional.of(needle) : Optional.empty();
-    }
-
-    private Lookup lookup(NeedleKey key, long entry) {
+    private Optional<FoundNeedle> lookup(NeedleKey key, long entry) {
         return lookup(key, entry, reads.source(volume, key.bits(), IndexEntry.bodyBytes(entry)));
     }
 
-    private Lookup lookup(NeedleKey key, long entry, ShardSource source) {
-        if (!IndexEntry.isLive(entry)) return new Lookup.Missing();
-        return new Lookup.Found(
-                new FoundNeedle(DeviceWatch.NONE, new StripedRecords(volume, source), key.bits(), entry));
-    }
-
-    /** The result of {@link #findNow}. */
-    public sealed interface Lookup {
-        record Found(FoundNeedle needle) implements Lookup {}
-
-        /** The file does not exist or was deleted. */
-        record Missing() implements Lookup {}
-
-        /** The lookup would block; call {@link #find} instead. */
-        record WouldBlock() implements Lookup {}
+    private Optional<FoundNeedle> lookup(NeedleKey key, long entry, ShardSource source) {
+        if (!IndexEntry.isLive(entry)) return Optional.empty();
+        return Optional.of(new FoundNeedle(DeviceWatch.NONE, new StripedRecords(volume, source), key.bits(), entry));
     }
 }

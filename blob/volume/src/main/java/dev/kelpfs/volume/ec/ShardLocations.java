@@ -71,6 +71,14 @@ public final class ShardLocations {
         return last.value().orElse(Map.of());
     }
 
+    /** Like {@link #holders}, but returns no holders instead of blocking. */
+    Map<Integer, List<ServerAddress>> cachedHolders(VolumeId volume) {
+        var last = cache.peek(volume);
+        if (last == null || !cache.isFresherThan(last, MAX_AGE)) return Map.of();
+        cache.refresh(volume, last, REFRESH_AGE);
+        return last.value().orElse(Map.of());
+    }
+
     /** Refreshes the locations in the background after a server was slow or did not have its listed shard. */
     void suspect(VolumeId volume) {
         cache.refresh(volume, cache.peek(volume), SUSPECT_REFRESH_INTERVAL);

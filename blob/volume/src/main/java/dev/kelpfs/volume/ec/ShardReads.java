@@ -5,6 +5,7 @@ import dev.kelpfs.core.Caches;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.storage.ec.EcVolume;
 import dev.kelpfs.storage.ec.ReedSolomon;
 import dev.kelpfs.storage.ec.ShardBits;
@@ -18,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads byte ranges of shards. Tries the local disks first, then a server that holds the shard, and finally
  * reconstructs the range from other shards. Reconstruction starts as soon as enough shards have responded, so slow
- * servers do not delay it. If all of these fail, the shard locations are refreshed. Thread-safe; methods block.
+ * servers do not delay it. If all of these fail, the shard locations are refreshed. Thread-safe; reads block.
  */
 final class ShardReads {
     private static final Logger LOG = LoggerFactory.getLogger(ShardReads.class);
@@ -41,10 +43,10 @@ final class ShardReads {
     private static final long MIN_LARGE_RECORD_BYTES = 256 << 10;
     private static final int MAX_CACHED_READS = 20_000;
 
-    /** Shards change only when they are repaired, so this bounds how long a corrupt read is repeated. */
-    private static final Duration CACHE_TTL = Duration.ofSeconds(10);
+    /** Shards change only when they are repaired, and a read that finds corruption clears the cache. */
+    private static final Duration CACHE_TTL = Duration.ofMinutes(10);
 
-    /** The metadata of large remote records, without which each range read would take three calls instead of one. */
+    /** The metadata of large records, without which each range read would take three shard reads instead of one. */
     private final Cache<ShardRange, byte[]> metadata;
 
     private final ShardCalls client;
@@ -71,28 +73,50 @@ final class ShardReads {
      */
     ShardSource source(EcVolume volume, long keyBits, int bodyBytes) {
         return (shard, offset, target) -> {
-            int start = target.position();
-            try {
-                if (volume.readShard(shard, offset, target)) return;
-            } catch (IOException e) {
-                LOG.warn(
-                        "failed to read local shard {} of volume {}; falling back to other servers: {}",
-                        shard,
-                        volume.id(),
-                        e.getMessage());
-                target.position(start);
-            }
             ShardRange range = shardRange(volume, shard, offset, target.remaining());
-            boolean isCached = bodyBytes >= MIN_LARGE_RECORD_BYTES
-                    && range.bytes() <= MAX_METADATA_BYTES
-                    && range.encodeEpochNanos() != 0;
-            byte[] bytes = isCached ? metadata.getIfPresent(range) : null;
+            if (bodyBytes < MIN_LARGE_RECORD_BYTES
+                    || range.bytes() > MAX_METADATA_BYTES
+                    || range.encodeEpochNanos() == 0) {
+                read(volume, keyBits, range, target);
+                return;
+            }
+            byte[] bytes = metadata.getIfPresent(range);
             if (bytes == null) {
-                bytes = fetch(volume, keyBits, range);
-                if (isCached) metadata.put(range, bytes);
+                bytes = new byte[range.bytes()];
+                read(volume, keyBits, range, ByteBuffer.wrap(bytes));
+                metadata.put(range, bytes);
             }
             target.put(bytes);
         };
+    }
+
+    private void read(EcVolume volume, long keyBits, ShardRange range, ByteBuffer target) throws IOException {
+        int start = target.position();
+        try {
+            if (volume.readShard(range.shard(), range.offset(), target)) return;
+        } catch (IOException e) {
+            LOG.warn(
+                    "failed to read local shard {} of volume {}; falling back to other servers: {}",
+                    range.shard(),
+                    volume.id(),
+                    e.getMessage());
+            target.position(start);
+        }
+        target.put(fetch(volume, keyBits, range));
+    }
+
+    /** Drops the cached metadata, some of which may be corrupt. */
+    void forgetMetadata() {
+        metadata.invalidateAll();
+    }
+
+    /** Returns the {@code host:port} of another server that holds a shard, if one is known. Never blocks. */
+    Optional<String> cachedHolder(VolumeId volume, int shard) {
+        String own = self.get();
+        for (ServerAddress server : locations.cachedHolders(volume).getOrDefault(shard, List.of())) {
+            if (!server.http().equals(own)) return Optional.of(server.http());
+        }
+        return Optional.empty();
     }
 
     /**

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Handles GET and HEAD for files in erasure-coded volumes. A small record within one local shard is served from the
- * event loop if it is in the page cache. Everything else runs on a virtual thread, which can also read from other
- * servers. Corrupt records are reconstructed from other shards. Safe to share between event loops.
+ * event loop if it is in the page cache. A short read from another server's shard is forwarded to that server ({@link HolderReads}).
+ * Everything else runs on a virtual thread, which can also read from other servers. Corrupt records are reconstructed from other shards. Safe to share between event loops.
  */
 final class EcFileReads {
     private static final Logger LOG = LoggerFactory.getLogger(EcFileReads.class);
@@ -30,6 +30,7 @@ final class EcFileReads {
     private final RemoteReads remoteReads;
     private final InFlightLimiter limiter;
     private final RecordContents contents;
+    private final HolderReads holders;
     private final VolumeMetrics metrics;
 
     EcFileReads(FileServices services, FileResponses responses, RemoteReads remoteReads, InFlightLimiter limiter) {
@@ -37,12 +38,20 @@ final class EcFileReads {
         this.remoteReads = remoteReads;
         this.limiter = limiter;
         this.contents = new RecordContents(services);
+        this.holders = new HolderReads(services);
         this.metrics = services.metrics();
     }
 
     void read(Exchange exchange, ReadRequest readRequest, ErasureCodedVolume volume) {
-        if (limiter.isLimited() || !readNow(exchange, readRequest, volume))
-            exchange.offload(request -> read(request, readRequest, volume));
+        Runnable blocking = () -> exchange.offload(
+                request -> HolderReads.withEncoding(request, volume, read(request, readRequest, volume)));
+        Optional<FoundNeedle> found = limiter.isLimited()
+                ? Optional.empty()
+                : volume.findNow(readRequest.id().key());
+        boolean isHandled = found.isPresent()
+                && (holders.forward(exchange, volume, found.get(), blocking)
+                        || readNow(exchange, readRequest, volume, found.get()));
+        if (!isHandled) blocking.run();
     }
 
     /**
@@ -50,11 +59,10 @@ final class EcFileReads {
      *
      * @return false, without sending a response, if it would block
      */
-    private boolean readNow(Exchange exchange, ReadRequest readRequest, ErasureCodedVolume volume) {
+    private boolean readNow(Exchange exchange, ReadRequest readRequest, ErasureCodedVolume volume, FoundNeedle needle) {
         ByteBuf record = null;
         try {
-            if (!(volume.findNow(readRequest.id().key()) instanceof ErasureCodedVolume.Lookup.Found(var needle)))
-                return false;
+
             if (needle.isEmpty() || needle.recordBytes() > NeedleReads.MAX_BUFFERED_RECORD_BYTES) return false;
             int bytes = (int) needle.recordBytes();
             record = exchange.allocator().directBuffer(bytes, bytes);
@@ -65,7 +73,7 @@ final class EcFileReads {
             Optional<Response> reply = responses.respondNow(exchange, readRequest, parsed.metadata(), data);
             if (reply.isEmpty()) return false;
             record = null;
-            exchange.respond(reply.get());
+            exchange.respond(HolderReads.withEncoding(exchange.request(), volume, reply.get()));
             return true;
         } catch (IOException e) {
             LOG.debug("retrying {}: {}", readRequest.id(), e.getMessage());

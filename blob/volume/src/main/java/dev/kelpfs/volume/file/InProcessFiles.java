@@ -23,6 +23,7 @@ import dev.kelpfs.storage.volume.DeleteResult;
 import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.Volume;
+import dev.kelpfs.volume.ec.ErasureCodedVolumes;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
 import dev.kelpfs.volume.replication.ReplicaWrite;
 import io.netty.buffer.ByteBuf;
@@ -53,6 +54,7 @@ public final class InProcessFiles {
     private final ReplicaSender replicas;
     private final RecordReads records;
     private final OpenRecords opened;
+    private final ErasureCodedVolumes ecVolumes;
     private final InFlightLimiter uploads;
     private final InFlightLimiter downloads;
     private final long fileLimitBytes;
@@ -67,6 +69,7 @@ public final class InProcessFiles {
             InFlightLimiter uploads,
             InFlightLimiter downloads) {
         this.store = services.volumes().store();
+        this.ecVolumes = services.volumes().ecVolumes();
         this.appender = appender;
         this.replicas = new ReplicaSender(services);
         this.records = records;
@@ -151,6 +154,18 @@ public final class InProcessFiles {
     /** Returns whether a volume is mounted on this server. */
     public boolean hosts(VolumeId volume) {
         return store.volume(volume).isPresent();
+    }
+
+    /**
+     * Returns the {@code host:port} of the server whose shard holds a short range of an erasure-coded file, unless that
+     * is this server. Reading the range from there is cheaper than {@link #open}. Never blocks.
+     */
+    public Optional<String> shardHolder(FileId id, long offset, long bytes) {
+        if (hosts(id.volume())) return Optional.empty();
+        return ecVolumes
+                .volume(id.volume())
+                .flatMap(volume ->
+                        volume.findNow(id.key()).flatMap(needle -> HolderReads.holder(volume, needle, offset, bytes)));
     }
 
     /** Returns whether no mounted volume has an intact record of the file, live or deleted. Reads the record. */

@@ -65,7 +65,8 @@ final class ProxiedRead {
         return response.body(peerResponse.body());
     }
 
-    private PeerResponse open(Request request, String server) throws IOException, InterruptedException {
+    /** Returns a client's read as a request to another server, which will not forward it again. */
+    static PeerRequest forwarded(Request request, String server, Duration timeout) {
         String query = request.rawQuery().isEmpty() ? "" : request.rawQuery() + "&";
         String target = request.rawPath() + "?" + query + ForwardedRequest.PARAMETER;
         List<String> headers = new ArrayList<>();
@@ -74,7 +75,11 @@ final class ProxiedRead {
             headers.add(header.getKey());
             headers.add(header.getValue());
         }
-        PeerRequest peerRequest = new PeerRequest(HttpMethod.GET, server, target, headers, List.of(), TIMEOUT);
+        return new PeerRequest(HttpMethod.GET, server, target, headers, List.of(), timeout);
+    }
+
+    private PeerResponse open(Request request, String server) throws IOException, InterruptedException {
+        PeerRequest peerRequest = forwarded(request, server, TIMEOUT);
         for (int hops = 0; ; hops++) {
             PeerResponse peerResponse = peers.open(peerRequest);
             String location = peerResponse.headers().get(HttpHeaderNames.LOCATION);
@@ -85,7 +90,8 @@ final class ProxiedRead {
             peerResponse.close();
             if (!hasVolume) throw new IOException(server + " does not have the volume");
             PeerRequest next = PeerRequest.get(location);
-            peerRequest = new PeerRequest(HttpMethod.GET, next.peer(), next.target(), headers, List.of(), TIMEOUT);
+            peerRequest = new PeerRequest(
+                    HttpMethod.GET, next.peer(), next.target(), peerRequest.headers(), List.of(), TIMEOUT);
         }
     }
 }

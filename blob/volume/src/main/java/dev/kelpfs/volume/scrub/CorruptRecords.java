@@ -182,7 +182,7 @@ public final class CorruptRecords {
     private boolean isServed(Id id) {
         try {
             Optional<ErasureCodedVolume> shards = ecVolumes.volume(id.volume);
-            if (shards.isPresent()) return !(shards.get().findNow(id.key) instanceof ErasureCodedVolume.Lookup.Missing);
+            if (shards.isPresent()) return shards.get().mayHave(id.key);
             Optional<FoundNeedle> found = find(store.volume(id.volume), id.key);
             found.ifPresent(FoundNeedle::close);
             return found.isPresent();

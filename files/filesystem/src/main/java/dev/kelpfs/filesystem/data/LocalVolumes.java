@@ -83,12 +83,12 @@ public final class LocalVolumes {
     /**
      * Sends a byte range of a file.
      *
-     * @return the number of bytes sent: {@code length}, or 0 if the file cannot be read locally
+     * @return the number of bytes sent: {@code length}, or 0 if the file cannot be read locally or another server holds the range
      * @throws IOException if the sink failed or the read failed partway
      */
     public long send(FileId id, ExpectedChunk expected, long offset, long length, BodySink sink)
             throws IOException, InterruptedException {
-        if (isCorrupt(id)) return 0;
+        if (isCorrupt(id) || shardHolder(id, offset, length).isPresent()) return 0;
         Optional<UncompressedContent> found = files.open(id, expected, length);
         if (found.isEmpty()) return 0;
         CountingSink counting = new CountingSink(sink);
@@ -104,6 +104,11 @@ public final class LocalVolumes {
                     + ", expected " + length);
         }
         return counting.bytes();
+    }
+
+    /** See {@link InProcessFiles#shardHolder}. */
+    Optional<String> shardHolder(FileId id, long offset, long length) {
+        return files.shardHolder(id, offset, length);
     }
 
     /** Opens a byte range of a file, or returns empty if it cannot be read locally. */

@@ -131,10 +131,13 @@ public final class PeerVolumes {
 
     /**
      * Reads a small byte range of a chunk into memory. Returns empty if the range is too large or the request failed.
+     *
+     * @param holder the only server to try; empty for any
      */
-    Optional<InputStream> open(FileId id, ExpectedChunk expected, long offset, long length) throws IOException {
+    Optional<InputStream> open(FileId id, ExpectedChunk expected, long offset, long length, Optional<String> holder)
+            throws IOException {
         if (length > MAX_READ_BYTES || needsMasterTokens) return Optional.empty();
-        Optional<PeerRequest> request = readRequest(id, expected, cluster.locate(id.volume()));
+        Optional<PeerRequest> request = readRequest(id, expected, cluster.locate(id.volume()), holder);
         if (request.isEmpty()) return Optional.empty();
         try (PeerResponse response =
                 peers.open(request.get().header("Range", "bytes=" + offset + "-" + (offset + length - 1)))) {
@@ -145,7 +148,7 @@ public final class PeerVolumes {
             if (e.kind() != PeerFailure.TIMEOUT) return Optional.empty();
             unresponsiveForReads.add(request.get().peer());
             // Ends once every replica has timed out.
-            return open(id, expected, offset, length);
+            return open(id, expected, offset, length, holder);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while reading " + id);
@@ -163,7 +166,7 @@ public final class PeerVolumes {
             Exchange exchange, FileId id, Function<ByteBuf, Optional<Response>> responder, BlockingHandler fallback) {
         Optional<PeerRequest> request = needsMasterTokens
                 ? Optional.empty()
-                : readRequest(id, ExpectedChunk.UNKNOWN, cluster.locateCached(id.volume()));
+                : readRequest(id, ExpectedChunk.UNKNOWN, cluster.locateCached(id.volume()), Optional.empty());
         if (request.isEmpty()) {
             exchange.offload(fallback);
             return;
@@ -179,9 +182,11 @@ public final class PeerVolumes {
     }
 
     /** Returns the request for a chunk, or empty if none of its servers is responsive. */
-    private Optional<PeerRequest> readRequest(FileId id, ExpectedChunk expected, List<Location> servers) {
+    private Optional<PeerRequest> readRequest(
+            FileId id, ExpectedChunk expected, List<Location> servers, Optional<String> holder) {
         if (servers.isEmpty()) return Optional.empty();
-        String server = unresponsiveForReads.deprioritize(servers).getFirst().url();
+        String server = holder.orElseGet(
+                () -> unresponsiveForReads.deprioritize(servers).getFirst().url());
         if (unresponsiveForReads.contains(server)) return Optional.empty();
         PeerRequest request = PeerRequest.of(HttpMethod.GET, server, expected.addTo("/" + id + "?readDeleted=true"))
                 .withTimeout(servers.size() > 1 ? REPLICATED_READ_TIMEOUT : READ_TIMEOUT);

@@ -132,10 +132,14 @@ public final class RecordedChunkStore implements ChunkStore {
 
     @Override
     public InputStream open(FileId id, ExpectedChunk expected, long offset, long length) throws IOException {
+        Optional<String> holder = local.flatMap(volumes -> volumes.shardHolder(id, offset, length));
+        Optional<InputStream> fromHolder =
+                holder.isPresent() ? peers.open(id, expected, offset, length, holder) : Optional.empty();
+        if (fromHolder.isPresent()) return fromHolder.get();
         Optional<InputStream> fromLocal =
                 local.isPresent() ? local.get().open(id, expected, offset, length) : Optional.empty();
         if (fromLocal.isPresent()) return fromLocal.get();
-        Optional<InputStream> fromPeer = peers.open(id, expected, offset, length);
+        Optional<InputStream> fromPeer = peers.open(id, expected, offset, length, Optional.empty());
         return fromPeer.isPresent() ? fromPeer.get() : cluster.open(id, expected, offset, length);
     }
 

@@ -35,6 +35,7 @@ import dev.kelpfs.wire.master.RackInfo;
 import dev.kelpfs.wire.master.SeaweedGrpc;
 import dev.kelpfs.wire.master.TopologyInfo;
 import dev.kelpfs.wire.master.VolumeListRequest;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -50,6 +51,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +72,7 @@ public final class InProcessCluster implements AutoCloseable {
     private final Cluster cluster;
     private final Server master;
     private final List<Node> servers = new ArrayList<>();
+    private final List<PrometheusRegistry> metrics = new CopyOnWriteArrayList<>();
     private @Nullable Server filer;
     private @Nullable LocalFiles files;
 
@@ -172,7 +175,16 @@ public final class InProcessCluster implements AutoCloseable {
 
     /** Starts a server that is stopped along with this cluster. */
     public Member add(ServerFactory factory) throws IOException {
-        return cluster.add(factory, runtime::environment);
+        return cluster.add(factory, () -> {
+            ServerEnvironment environment = runtime.environment();
+            metrics.add(environment.metrics());
+            return environment;
+        });
+    }
+
+    /** Returns the metrics of every server that has been started, except for the master. */
+    List<PrometheusRegistry> metrics() {
+        return metrics;
     }
 
     public Node startServer(String name, String rack) throws IOException {
