@@ -147,6 +147,7 @@ enum RpcPermissions {
               Checksums always
               ChangeRecord always record
               Drain always
+              Freeze always
               Corruption
             kelp_pb.Encodings
               List always

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
+import dev.kelpfs.wire.kelp.ChangeRepairsRequest;
 import dev.kelpfs.wire.kelp.ForgetServerRequest;
 import dev.kelpfs.wire.kelp.HealthRequest;
 import dev.kelpfs.wire.master.CollectionListRequest;
@@ -15,6 +16,7 @@ import dev.kelpfs.wire.master.VolumeInformationMessage;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -55,6 +57,34 @@ class ErasureCodedVolumesIT {
             masters.stop(second);
             // No leader remains.
             awaitAll(masters, 3 - first - second, low, high);
+        }
+    }
+
+    /** The fake server introduces itself as SeaweedFS does. */
+    @Test
+    void automaticEncodingStaysOffBesideASeaweedFsServer() throws Exception {
+        try (MasterHarness harness = new MasterHarness()) {
+            Callable<String> obstacle = () ->
+                    harness.masters().health(HealthRequest.getDefaultInstance()).getAutoEncodingObstacle();
+            harness.masters()
+                    .changeRepairs(ChangeRepairsRequest.newBuilder()
+                            .setAutoEncodes(true)
+                            .build());
+            Await.until(
+                    "automatic erasure coding is on",
+                    Await.MAX_TIMEOUT,
+                    () -> obstacle.call().isEmpty());
+
+            harness.connected("a", "r1", 10);
+            Await.until(
+                    "the server turns it off",
+                    Await.MAX_TIMEOUT,
+                    () -> obstacle.call().equals("volume server a runs SeaweedFS"));
+            harness.restart();
+            Await.until(
+                    "it stays off while the server is down",
+                    Await.MAX_TIMEOUT,
+                    () -> obstacle.call().equals("volume server a runs SeaweedFS"));
         }
     }
 

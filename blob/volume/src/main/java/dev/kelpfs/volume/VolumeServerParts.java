@@ -33,6 +33,7 @@ import dev.kelpfs.volume.admin.ScrubRpcs;
 import dev.kelpfs.volume.admin.ServerStatus;
 import dev.kelpfs.volume.admin.SettingsService;
 import dev.kelpfs.volume.admin.VacuumRpcs;
+import dev.kelpfs.volume.admin.VolumeFreezes;
 import dev.kelpfs.volume.copy.CopySourceService;
 import dev.kelpfs.volume.copy.CopyTargetService;
 import dev.kelpfs.volume.copy.FileFetcher;
@@ -176,12 +177,18 @@ final class VolumeServerParts {
                 fetcher,
                 corruptRecords::verify,
                 config.get(VolumeServerConfig.SCRUB_BYTES_PER_SECOND));
-        server.grpc(administration(state, staged, shards));
+        MasterReadOnlyNotifier marks =
+                new MasterReadOnlyNotifier(store, master::master, master::address, server.channels());
+        VolumeFreezes freezes =
+                new VolumeFreezes(store, locations, new ReadOnlyMarker(marks, master), state, environment.ticker());
+        server.addComponent(freezes);
+        server.grpc(administration(state, staged, shards, marks));
         server.grpc(withInterceptors(new EncodingService(store.shards(), shards), state));
         server.grpc(new ReplicaService(
                 store,
                 this::corruption,
                 master::volumesChanged,
+                freezes,
                 environment.ticker(),
                 config.get(VolumeServerConfig.SCRUB_BYTES_PER_SECOND)));
         FileServices services = fileServices();
@@ -361,9 +368,8 @@ final class VolumeServerParts {
                 config.get(VolumeServerConfig.SCRUB_BYTES_PER_SECOND));
     }
 
-    private BindableService administration(MaintenanceState state, StagedVolumes staged, EcRpcs shards) {
-        MasterReadOnlyNotifier marks =
-                new MasterReadOnlyNotifier(store, master::master, master::address, server.channels());
+    private BindableService administration(
+            MaintenanceState state, StagedVolumes staged, EcRpcs shards, MasterReadOnlyNotifier marks) {
         AdministrationService service = new AdministrationService(
                 store,
                 master,

@@ -91,7 +91,8 @@ public final class AutoRepair implements AutoCloseable {
         this.isLeader = isLeader;
         this.locks = locks;
         this.runner = new PlanRunner(
-                new StepRunner(channels, random, () -> control.overrides().bytesPerSecond(settings.bytesPerSecond())),
+                new StepRunner(
+                        channels, random, ticker, () -> control.overrides().bytesPerSecond(settings.bytesPerSecond())),
                 new PlanRunner.Limits(settings.parallel(), 1));
         this.ticker = ticker;
         this.schedule = new RepairSchedule(settings);

@@ -44,6 +44,7 @@ final class ConversionPlanner {
      * @param isSteady whether no server is expected to connect soon, so that optional conversions see the lasting topology
      * @param garbageThreshold the fraction of garbage from which a volume is vacuumed; above 1 if vacuum is disabled
      * @param reopened the volumes in which clients are waiting to overwrite a file
+     * @param failed the tasks that have failed recently and will be retried later
      * @param hasAbsentHolders whether a server that is down has a replica or shards of a volume
      */
     record Facts(
@@ -52,6 +53,7 @@ final class ConversionPlanner {
             boolean isSteady,
             double garbageThreshold,
             Set<VolumeId> reopened,
+            Set<ShardTask.Key> failed,
             Predicate<VolumeId> hasAbsentHolders,
             long nowEpochSeconds) {}
 
@@ -79,7 +81,7 @@ final class ConversionPlanner {
                 <= 1;
     }
 
-    /** Adds the conversions to a plan of repairs. A conversion may replace a volume's repair. */
+    /** Adds the conversions to a plan of repairs. A conversion replaces a volume's repair, unless it has failed. */
     static ShardTask.Plan plan(ShardTask.Plan repairs, ClusterView cluster, Facts facts) {
         return new ConversionPlanner(cluster, facts).extend(repairs);
     }
@@ -97,7 +99,10 @@ final class ConversionPlanner {
                     .limit(MAX_CONVERSIONS)
                     .forEach(optional::add);
         }
-        Set<VolumeId> converted = urgent.stream().map(ShardTask::volume).collect(Collectors.toSet());
+        Set<VolumeId> converted = urgent.stream()
+                .filter(task -> !facts.failed.contains(task.key()))
+                .map(ShardTask::volume)
+                .collect(Collectors.toSet());
         Stream<ShardTask> remaining = repairs.tasks().stream()
                 .filter(task -> !converted.contains(task.volume()))
                 .filter(task -> task.kind() != Kind.ENCODE

@@ -144,7 +144,7 @@ public final class Rebalancer implements AutoCloseable {
     }
 
     private void moveReplica(VolumeStep.Move move, EcContext context) throws StepFailedException {
-        new StepRunner(channels, random, context.bytesPerSecond())
+        new StepRunner(channels, random, ticker, context.bytesPerSecond())
                 .run(
                         move,
                         context.mayContinue(),

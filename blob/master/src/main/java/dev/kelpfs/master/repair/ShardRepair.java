@@ -223,20 +223,22 @@ public final class ShardRepair implements AutoCloseable {
                                 && cluster.volumes.foreignServer().isEmpty(),
                         cluster.garbageThreshold.get().orElse(Double.POSITIVE_INFINITY),
                         Set.copyOf(reopened),
+                        Set.copyOf(failedNanos.keySet()),
                         cluster.volumes::hasAbsentHolders,
                         now.getEpochSecond()));
     }
 
     private void scan(boolean isFull) throws InterruptedException {
         hasBacklog = false;
+        // Keep the failures of tasks that are no longer planned: a failed conversion comes back once it is rolled back.
+        failedNanos.values().removeIf(failed -> ticker.since(failed).compareTo(FAILURE_BACKOFF) >= 0);
         ShardTask.Plan plan = plan(isFull);
 
         List<ShardTask> tasks = plan.tasks().stream()
                 .filter(task -> settings.isEnabled() || task.kind() == ShardTask.Kind.ENCODE)
                 .toList();
         sinceNanos.keySet().retainAll(tasks.stream().map(ShardTask::key).collect(Collectors.toSet()));
-        // Keep the failures of tasks that are no longer planned: a failed conversion comes back once it is rolled back.
-        failedNanos.values().removeIf(failed -> ticker.since(failed).compareTo(FAILURE_BACKOFF) >= 0);
+
         List<ShardTask> due = new ArrayList<>();
         for (ShardTask task : tasks) {
             long since = sinceNanos.computeIfAbsent(task.key(), _ -> ticker.nanos());
@@ -305,7 +307,12 @@ public final class ShardRepair implements AutoCloseable {
 
     private Duration gracePeriod(ShardTask task) {
         return switch (task.kind()) {
-            case REBUILD, PROTECT -> settings.after();
+            // The conversion that the rebuild stands in for has already waited.
+            case REBUILD ->
+                failedNanos.containsKey(new ShardTask.Key(ShardTask.Kind.PROTECT, task.volume()))
+                        ? Duration.ZERO
+                        : settings.after();
+            case PROTECT -> settings.after();
             // The missing shards may return with their server.
             case RESTORE_PLAIN -> cluster.volumes.hasAbsentHolders(task.volume()) ? settings.after() : Duration.ZERO;
             case REMOVE_SURPLUS, MERGE_DELETIONS -> settings.settling();

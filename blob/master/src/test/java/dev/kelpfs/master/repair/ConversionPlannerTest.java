@@ -35,6 +35,7 @@ class ConversionPlannerTest {
 
     private boolean isAuto = true;
     private boolean isSteady = true;
+    private Set<ShardTask.Key> failed = Set.of();
     private boolean hasAbsentHolders;
 
     /** Servers take turns on the machines, and machines in the racks. */
@@ -59,7 +60,7 @@ class ConversionPlannerTest {
                 ShardTask.plan(cluster, Optional.empty(), BYTES, NOW),
                 cluster,
                 new ConversionPlanner.Facts(
-                        EncodingSettings.DEFAULT, isAuto, isSteady, 0.3, Set.of(), _ -> hasAbsentHolders, NOW));
+                        EncodingSettings.DEFAULT, isAuto, isSteady, 0.3, Set.of(), failed, _ -> hasAbsentHolders, NOW));
     }
 
     private String tasks(ClusterView cluster) {
@@ -172,6 +173,13 @@ class ConversionPlannerTest {
             int count, String ratio, String replication, int livePercent, String expected) {
         assertThat(tasks(encoded(count, ratio, replication, BYTES * livePercent / 100)))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void lostShardsAreRebuiltWhileAFailedConversionWaits() {
+        ClusterView cluster = encoded(5, "4+2", "002", BYTES);
+        failed = Set.of(plan(cluster).tasks().getFirst().key());
+        assertThat(tasks(cluster)).isEqualTo("PROTECT 3+2, REBUILD 4+2");
     }
 
     @Test

@@ -251,7 +251,7 @@ public final class VolumeDecoding {
                     decodeOn(target.address(), plain.placement(), true);
                 } else {
                     context.requireLock();
-                    new StepRunner(context.channels(), context.random(), context.bytesPerSecond())
+                    new StepRunner(context.channels(), context.random(), context.ticker(), context.bytesPerSecond())
                             .run(
                                     new VolumeStep.Add(plain, plain.replicas().getFirst(), target, "is being decoded"),
                                     context.mayContinue(),

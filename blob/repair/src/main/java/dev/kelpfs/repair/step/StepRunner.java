@@ -3,6 +3,7 @@ package dev.kelpfs.repair.step;
 import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeDigest;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.StorageServer;
@@ -13,9 +14,6 @@ import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.volume.VolumeCopyRequest;
 import dev.kelpfs.wire.volume.VolumeCopyResponse;
 import dev.kelpfs.wire.volume.VolumeDeleteRequest;
-import dev.kelpfs.wire.volume.VolumeMarkReadonlyRequest;
-import dev.kelpfs.wire.volume.VolumeMarkWritableRequest;
-import dev.kelpfs.wire.volume.VolumeStatusRequest;
 import dev.kelpfs.wire.volume.VolumeSyncStatusRequest;
 import dev.kelpfs.wire.volume.VolumeTailReceiverRequest;
 import java.util.Iterator;
@@ -38,6 +36,8 @@ public final class StepRunner {
     private final VolumeDigests digests;
     private final ReplicaReconciler reconciler;
     private final VolumeIdCollisions collisions;
+    private final RandomGenerator random;
+    private final Ticker ticker;
     private final LongSupplier bytesPerSecond;
 
     /**
@@ -46,12 +46,14 @@ public final class StepRunner {
      * @param random must be thread-safe
      * @param bytesPerSecond rate limit per copy; 0 uses the target server's limit
      */
-    public StepRunner(RpcChannels channels, RandomGenerator random, long bytesPerSecond) {
-        this(channels, random, () -> bytesPerSecond);
+    public StepRunner(RpcChannels channels, RandomGenerator random, Ticker ticker, long bytesPerSecond) {
+        this(channels, random, ticker, () -> bytesPerSecond);
     }
 
     /** Creates a runner with a variable rate limit. Each copy uses the limit in effect when it starts. */
-    public StepRunner(RpcChannels channels, RandomGenerator random, LongSupplier bytesPerSecond) {
+    public StepRunner(RpcChannels channels, RandomGenerator random, Ticker ticker, LongSupplier bytesPerSecond) {
+        this.random = random;
+        this.ticker = ticker;
         this.servers = new VolumeServers(channels);
         this.digests = new VolumeDigests(channels, random);
         this.reconciler = new ReplicaReconciler(channels, random);
@@ -97,7 +99,7 @@ public final class StepRunner {
     }
 
     /**
-     * Moves a replica. The source is read-only during the move, so that the new replica misses no writes. After a crash
+     * Moves a replica. The source is frozen during the move, so that the new replica misses no writes. After a crash
      * both replicas may remain, and {@code volume.fix.replication} removes the read-only source.
      */
     private String move(
@@ -106,70 +108,48 @@ public final class StepRunner {
         VolumeId volume = step.volume().id();
         ServerAddress source = step.source().server().address();
         ServerAddress target = step.target().address();
-        VolumeStatusRequest statusRequest =
-                VolumeStatusRequest.newBuilder().setVolumeId(volume.bits()).build();
-        boolean writable = !servers.invoke(
-                        "report the status of volume " + volume,
-                        source,
-                        VolumeServers.SHORT_TIMEOUT,
-                        stub -> stub.volumeStatus(statusRequest))
-                .getIsReadOnly();
+
         if (!step.isWithinServer() && isOn(volume, target))
             throw new StepFailedException(
                     "volume " + volume + " already exists on " + target + "; the plan is stale and must be recomputed");
-        VolumeMarkReadonlyRequest freeze = VolumeMarkReadonlyRequest.newBuilder()
-                .setVolumeId(volume.bits())
-                .build();
-        // A read-only replica may still accept deletions, which the copy would miss.
-        servers.invoke(
-                "mark volume " + volume + " read-only",
-                source,
-                VolumeServers.SHORT_TIMEOUT,
-                stub -> stub.volumeMarkReadonly(freeze));
-        VolumeDigest digest;
-        try {
-            digest = copy(volume, step.source(), target, step.diskType(), progress, cancellation);
-        } catch (StepFailedException e) {
-            throw rollBack(volume, source, target, writable, mayContinue, e);
+        try (SourceFreeze freeze = SourceFreeze.acquire(servers, ticker, volume, source, random.nextLong())) {
+            VolumeDigest digest;
+            try {
+                digest = copy(volume, step.source(), target, step.diskType(), progress, cancellation);
+            } catch (StepFailedException e) {
+                throw rollBack(step, freeze, mayContinue, e);
+            }
+            // The copy has replaced the frozen volume.
+            if (step.isWithinServer())
+                return "moved volume " + volume + " to a " + step.diskType().readable() + " disk of " + target + ": "
+                        + digest;
+            requireLock(mayContinue, volume, source);
+            // After a restart, the source may have accepted writes. Both replicas are then left for repair to merge.
+            freeze.confirm();
+            delete(volume, source);
+            return "moved volume " + volume + " from " + source + " to " + target + ": " + digest;
         }
-        if (step.isWithinServer())
-            return "moved volume " + volume + " to a " + step.diskType().readable() + " disk of " + target + ": "
-                    + digest;
-        requireLock(mayContinue, volume, source);
-        delete(volume, source);
-        return "moved volume " + volume + " from " + source + " to " + target + ": " + digest;
     }
 
-    /** Rolls back a move: deletes the replica on the target and lets the source accept writes again, or deletions if it was read-only.
-     * Both need the lock: its new holder may rely on the source being read-only for a copy of its own.
+    /**
+     * Rolls back a move: deletes the replica on the target and releases the source.
      *
      * @return the failure to report
      */
     private StepFailedException rollBack(
-            VolumeId volume,
-            ServerAddress source,
-            ServerAddress target,
-            boolean writable,
-            BooleanSupplier mayContinue,
-            StepFailedException cause) {
+            VolumeStep.Move step, SourceFreeze freeze, BooleanSupplier mayContinue, StepFailedException cause) {
+        VolumeId volume = step.volume().id();
+        ServerAddress source = step.source().server().address();
+        ServerAddress target = step.target().address();
         try {
-            requireLock(mayContinue, volume, target);
-            if (!target.equals(source) && isOn(volume, target)) delete(volume, target);
-            VolumeMarkWritableRequest thaw = VolumeMarkWritableRequest.newBuilder()
-                    .setVolumeId(volume.bits())
-                    .build();
-            VolumeMarkReadonlyRequest allowDeletions = VolumeMarkReadonlyRequest.newBuilder()
-                    .setVolumeId(volume.bits())
-                    .setCanDelete(true)
-                    .build();
-            servers.invoke(
-                    "mark volume " + volume + " writable",
-                    source,
-                    VolumeServers.SHORT_TIMEOUT,
-                    stub -> writable ? stub.volumeMarkWritable(thaw) : stub.volumeMarkReadonly(allowDeletions));
+            boolean isCopied = !step.isWithinServer() && isOn(volume, target);
+            // A new holder of the lock may rely on the copy, or on a read-only mark for a move of its own.
+            if (isCopied || !freeze.isLeased()) requireLock(mayContinue, volume, target);
+            if (isCopied) delete(volume, target);
+            freeze.release();
             return cause;
         } catch (StepFailedException e) {
-            StepFailedException failure = !writable
+            StepFailedException failure = freeze.isLeased()
                     ? cause
                     : new StepFailedException(
                             cause.getMessage() + "; volume " + volume + " stays read-only on " + source

@@ -36,7 +36,8 @@ public final class Vacuum {
             ReadOnlyCause.STUCK_TAIL,
             ReadOnlyCause.HALF_VACUUMED);
     private static final Set<ReadOnlyCause> FAILURE_CAUSES_EXCEPT_CORRUPT = broken(ReadOnlyCause.CORRUPT);
-    private static final Set<ReadOnlyCause> MARKED = EnumSet.of(ReadOnlyCause.MARKED, ReadOnlyCause.MARKED_CAN_DELETE);
+    private static final Set<ReadOnlyCause> MARKED =
+            EnumSet.of(ReadOnlyCause.MARKED, ReadOnlyCause.MARKED_CAN_DELETE, ReadOnlyCause.FROZEN);
 
     private final Ticker ticker;
     private final Sleeper sleeper;

@@ -6,6 +6,8 @@ public enum ReadOnlyCause {
     MARKED(false),
     /** Like {@link #MARKED}, but deletions are still allowed. */
     MARKED_CAN_DELETE(true),
+    /** The source of a move. Held under a lease, and never persisted. */
+    FROZEN(false),
     /** Corruption was found when the volume was opened. Readable data is still served. */
     CORRUPT(false),
     /** This process lacks write permission on the data file. */
@@ -48,6 +50,6 @@ public enum ReadOnlyCause {
      * only causes that make appending unsafe prevent it.
      */
     public boolean repairsAllowed() {
-        return this == MARKED || this == MARKED_CAN_DELETE || this == CORRUPT || this == DISK_LOW;
+        return this == MARKED || this == FROZEN || this == MARKED_CAN_DELETE || this == CORRUPT || this == DISK_LOW;
     }
 }

@@ -48,7 +48,14 @@ final class ReadOnlyMarks {
         health.deviceWorked();
         return health.change(state -> state.without(ReadOnlyCause.MARKED)
                 .without(ReadOnlyCause.MARKED_CAN_DELETE)
+                .without(ReadOnlyCause.FROZEN)
                 .without(ReadOnlyCause.DEVICE_ERRORS));
+    }
+
+    /** See {@link Volume#setFrozen}. */
+    void setFrozen(boolean isFrozen) {
+        health.change(state ->
+                isFrozen ? state.with(ReadOnlyCause.FROZEN, "being moved") : state.without(ReadOnlyCause.FROZEN));
     }
 
     /** See {@link Volume#markEncoded}. */

@@ -413,12 +413,14 @@ public final class Volume {
         marks.set(canDelete, persist);
     }
 
+    /** Sets or clears {@link ReadOnlyCause#FROZEN}. */
+    public void setFrozen(boolean isFrozen) {
+        marks.setFrozen(isFrozen);
+    }
+
     /**
-     * Clears the read-only marks and the device error quarantine. A volume that failed a consistency check or a sync
-     * stays read-only until it is reopened.
-     *
-     * @return the remaining read-only state
-     * @throws IOException if the change could not be persisted
+     * Durably clears the read-only marks, any freeze and the device error quarantine, and returns the remaining state. A
+     * volume that failed a consistency check or a sync stays read-only until it is reopened.
      */
     public ReadOnlyState markWritable() throws IOException {
         return marks.remove();

@@ -21,6 +21,7 @@ import dev.kelpfs.storage.volume.ReadOnlyCause;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.storage.volume.VolumeRecords.IndexState;
 import dev.kelpfs.storage.volume.VolumeStats;
+import dev.kelpfs.volume.admin.VolumeFreezes;
 import dev.kelpfs.volume.grpc.CallResponses;
 import dev.kelpfs.volume.grpc.LongTaskThreads;
 import dev.kelpfs.wire.kelp.ChecksumsRequest;
@@ -29,6 +30,8 @@ import dev.kelpfs.wire.kelp.CorruptionRequest;
 import dev.kelpfs.wire.kelp.CorruptionResponse;
 import dev.kelpfs.wire.kelp.DrainRequest;
 import dev.kelpfs.wire.kelp.DrainResponse;
+import dev.kelpfs.wire.kelp.FreezeRequest;
+import dev.kelpfs.wire.kelp.FreezeResponse;
 import dev.kelpfs.wire.kelp.RecordChange;
 import dev.kelpfs.wire.kelp.RecordChangeResult;
 import dev.kelpfs.wire.kelp.VolumeDigestMessage;
@@ -59,6 +62,7 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
     private final Store store;
     private final Supplier<CorruptionResponse> corruptRecords;
     private final Runnable slotsChanged;
+    private final VolumeFreezes freezes;
     private final Ticker ticker;
     private final long bytesPerSecond;
     private final LongTaskThreads threads = new LongTaskThreads("checksum comparisons are", MAX_CONCURRENT);
@@ -74,9 +78,11 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
             Store store,
             Supplier<CorruptionResponse> corruptRecords,
             Runnable slotsChanged,
+            VolumeFreezes freezes,
             Ticker ticker,
             long bytesPerSecond) {
         this.slotsChanged = slotsChanged;
+        this.freezes = freezes;
         this.store = store;
         this.corruptRecords = corruptRecords;
         this.ticker = ticker;
@@ -120,6 +126,14 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
             store.setDraining(request.getDraining());
             slotsChanged.run();
             return DrainResponse.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void freeze(FreezeRequest request, StreamObserver<FreezeResponse> out) {
+        respond(out, () -> {
+            freezes.apply(request);
+            return FreezeResponse.getDefaultInstance();
         });
     }
 

@@ -131,9 +131,12 @@ public final class PeerVolumes {
 
     /**
      * Reads a small byte range of a chunk into memory. Returns empty if the range is too large or the request failed.
-     *
-     * @param holder the only server to try; empty for any
      */
+    Optional<InputStream> open(FileId id, ExpectedChunk expected, long offset, long length) throws IOException {
+        return open(id, expected, offset, length, Optional.empty());
+    }
+
+    /** Like {@link #open(FileId, ExpectedChunk, long, long)}, but tries only the holder if one is given. */
     Optional<InputStream> open(FileId id, ExpectedChunk expected, long offset, long length, Optional<String> holder)
             throws IOException {
         if (length > MAX_READ_BYTES || needsMasterTokens) return Optional.empty();

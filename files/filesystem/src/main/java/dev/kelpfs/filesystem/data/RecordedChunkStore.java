@@ -139,7 +139,7 @@ public final class RecordedChunkStore implements ChunkStore {
         Optional<InputStream> fromLocal =
                 local.isPresent() ? local.get().open(id, expected, offset, length) : Optional.empty();
         if (fromLocal.isPresent()) return fromLocal.get();
-        Optional<InputStream> fromPeer = peers.open(id, expected, offset, length, Optional.empty());
+        Optional<InputStream> fromPeer = peers.open(id, expected, offset, length);
         return fromPeer.isPresent() ? fromPeer.get() : cluster.open(id, expected, offset, length);
     }
 

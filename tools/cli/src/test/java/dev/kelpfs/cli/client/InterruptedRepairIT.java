@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.cli.client.FaultyCalls.CrashPoint;
+import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
@@ -21,9 +23,14 @@ import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.SeededRounds;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
+import dev.kelpfs.wire.kelp.FreezeRequest;
+import dev.kelpfs.wire.kelp.FreezeRequest.Action;
+import dev.kelpfs.wire.kelp.VolumesGrpc;
 import dev.kelpfs.wire.volume.VolumeDeleteRequest;
 import dev.kelpfs.wire.volume.VolumeMarkWritableRequest;
 import dev.kelpfs.wire.volume.VolumeServerGrpc;
+import dev.kelpfs.wire.volume.VolumeStatusRequest;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -59,6 +66,8 @@ class InterruptedRepairIT {
             Scenario scenario = new Scenario(cluster);
             Map<Operation, Integer> calls = scenario.run(new Case(Operation.MOVE, 0, CrashPoint.CLIENT_BEFORE));
             scenario.loseLockDuringMove();
+            scenario.abandonFreeze();
+            scenario.restartSourceAfterCopy();
             List<Case> cases = new ArrayList<>();
             calls.forEach((operation, count) -> {
                 for (int call = 1; call <= count; call++) {
@@ -131,7 +140,7 @@ class InterruptedRepairIT {
             return calls;
         }
 
-        private VolumeStep move() {
+        private VolumeStep.Move move() {
             ReplicatedVolume volume = volume();
             VolumeReplica replica = volume.replicas().getFirst();
             StorageServer free = ClusterView.of(cluster.topology(), ShardRatios.DEFAULT).servers().stream()
@@ -143,22 +152,90 @@ class InterruptedRepairIT {
 
         /** The new lock holder may delete one of the replicas, so the move must not delete the other. */
         void loseLockDuringMove() throws Exception {
-            StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), 0);
-            VolumeStep move = move();
+            StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), Ticker.system(), 0);
+            VolumeStep.Move move = move();
+            ServerAddress source = move.source().server().address();
             Cancellation cancelled = new Cancellation();
             cancelled.cancel();
             assertThatThrownBy(() -> runner.run(move, () -> false, _ -> {}, cancelled))
-                    .hasMessageContainingAll("stays read-only", "-volumeId=" + id + " -writable");
+                    .isInstanceOf(StepFailedException.class);
+            assertThat(isReadOnly(source)).as("the source of a cancelled move").isFalse();
             assertThatThrownBy(() -> runner.run(move, () -> false, _ -> {})).hasMessageContaining("admin lock lost");
             assertThat(files.onDisk("\\.dat")).hasSize(3);
+            assertThat(isReadOnly(source)).as("the source of a complete copy").isTrue();
             complete();
+        }
+
+        /** A freeze ends when its owner stops renewing it, and no other move can end or renew it. */
+        void abandonFreeze() throws Exception {
+            ServerAddress source = volume().servers().getFirst().address();
+            freeze(source, Action.ACQUIRE, 1, 600_000);
+            freeze(source, Action.ACQUIRE, 2, 600_000);
+            freeze(source, Action.RELEASE, 1, 0);
+            assertThat(isReadOnly(source))
+                    .as("after a release by the previous owner")
+                    .isTrue();
+            assertThatThrownBy(() -> freeze(source, Action.RENEW, 1, 1)).hasMessageContaining("no longer frozen");
+
+            freeze(source, Action.RENEW, 2, 1);
+            Await.until("the freeze expires", Await.MAX_TIMEOUT, () -> !isReadOnly(source));
+            assertThatThrownBy(() -> freeze(source, Action.RENEW, 2, 1)).hasMessageContaining("no longer frozen");
+        }
+
+        /** A restart ends the freeze, so the source may have files that the copy lacks. */
+        void restartSourceAfterCopy() throws Exception {
+            VolumeStep.Move move = move();
+            InProcessCluster.Node source = cluster.servers().stream()
+                    .filter(server -> server.address()
+                            .equals(move.source().server().address().http()))
+                    .findAny()
+                    .orElseThrow();
+            StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), Ticker.system(), 0);
+            assertThatThrownBy(() -> runner.run(move, () -> restart(source), _ -> {}))
+                    .hasMessageContaining("no longer frozen");
+            assertThat(files.onDisk("\\.dat")).hasSize(3);
+            Await.until(
+                    "all replicas are listed",
+                    Await.MAX_TIMEOUT,
+                    () -> volume().replicas().size() == 3);
+            complete();
+        }
+
+        private boolean restart(InProcessCluster.Node server) {
+            try {
+                server.stop();
+                server.start();
+                Await.until("the volume is mounted", Await.MAX_TIMEOUT, () -> !isReadOnly(server.grpc()));
+                return true;
+            } catch (IOException | InterruptedException e) {
+                throw new AssertionError("failed to restart " + server.address(), e);
+            }
+        }
+
+        private void freeze(ServerAddress server, Action action, long owner, int leaseMillis) {
+            VolumesGrpc.newBlockingStub(cluster.channels().to(server))
+                    .freeze(FreezeRequest.newBuilder()
+                            .setAction(action)
+                            .setVolumeId(id.bits())
+                            .setOwner(owner)
+                            .setLeaseMillis(leaseMillis)
+                            .build());
+        }
+
+        private boolean isReadOnly(ServerAddress server) {
+            return VolumeServerGrpc.newBlockingStub(cluster.channels().to(server))
+                    .volumeStatus(VolumeStatusRequest.newBuilder()
+                            .setVolumeId(id.bits())
+                            .build())
+                    .getIsReadOnly();
         }
 
         private int interrupted(Operation operation, Case chosen, VolumeStep step) throws Exception {
             int at = operation == chosen.operation ? chosen.call : 0;
             try (FaultyCalls calls = new FaultyCalls(cluster, at, chosen.crashPoint)) {
                 try {
-                    new StepRunner(calls.channels(), cluster.random(), 0).run(step, () -> true, _ -> {});
+                    new StepRunner(calls.channels(), cluster.random(), Ticker.system(), 0)
+                            .run(step, () -> true, _ -> {});
                 } catch (StepFailedException expected) {
                     if (!calls.hasTriggered()) throw expected;
                 }
@@ -170,12 +247,12 @@ class InterruptedRepairIT {
 
         /** Repeats repairs until there is nothing left to do, as an administrator would. */
         private void complete() throws Exception {
-            StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), 0);
+            StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), Ticker.system(), 0);
             Await.until("there are two replicas", Await.MAX_TIMEOUT, () -> {
                 for (VolumeStep step : plan()) runner.run(step, () -> true, _ -> {});
                 return volume().replicas().size() == 2 && plan().isEmpty();
             });
-            // An interrupted move leaves its source read-only.
+            // The freeze of an interrupted move would take half a minute to expire.
             for (StorageServer server : volume().servers()) {
                 VolumeServerGrpc.newBlockingStub(cluster.channels().to(server.address()))
                         .volumeMarkWritable(VolumeMarkWritableRequest.newBuilder()
