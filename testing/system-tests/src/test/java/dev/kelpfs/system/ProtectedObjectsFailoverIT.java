@@ -131,6 +131,9 @@ class ProtectedObjectsFailoverIT {
             assertThat(read.text().equals(version.getValue()))
                     .as("content of " + url)
                     .isTrue();
+            assertThat(expect(206, http.request(url).header("Range", "bytes=70001-70100"))
+                            .text())
+                    .isEqualTo(version.getValue().substring(70_001, 70_101));
             assertThat(read.header(ENCRYPTION)).isEqualTo("AES256");
             assertThat(read.header("x-amz-object-lock-mode")).isEqualTo("COMPLIANCE");
             assertThat(listing).contains(version.getKey());

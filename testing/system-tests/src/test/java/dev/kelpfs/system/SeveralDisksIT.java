@@ -1,5 +1,6 @@
 package dev.kelpfs.system;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.testkit.Await;
@@ -31,11 +32,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Loses a disk of a server whose disks are failure domains, right after a write, and replaces it with an empty one. A normal
  * run samples one case; {@code -Dkelp.rounds=8} loses each disk while the server runs and between starts.
+ * The server then changes its address, erasure-codes a volume by itself, and loses one more disk.
  */
 @ExtendWith(TestDirectories.class)
 class SeveralDisksIT {
     private static final int DISKS = 4;
     private static final int CASES = 1;
+    private static final String LARGE = "/bucket/large";
+
+    /** Fits one row of 3+1 shards, which then take less space than two replicas. */
+    private static final int LARGE_BYTES = 2_400_000;
 
     private record Case(int disk, boolean whileRunning) {}
 
@@ -49,6 +55,7 @@ class SeveralDisksIT {
     private int s3;
     private ManagedProcess server;
     private int starts;
+    private String host = "127.0.0.1";
 
     @Test
     void survivesTheLossOfAnyDiskAndRefillsItsReplacement(TestDirectory given) throws Exception {
@@ -74,11 +81,36 @@ class SeveralDisksIT {
                             each + ": " + e.getMessage() + "\n" + server.log().tail(), e);
                 }
             }
+            encodeAtAnotherAddress();
+            Files.move(directory.resolve("d" + cases.getLast().disk), directory.resolve("lost"));
+            Await.until(
+                    "a disk with shards is down", Await.MAX_TIMEOUT, () -> !isListening(volume + cases.getLast().disk));
             assertAllReadable();
         } finally {
             if (server != null) server.close();
             ports.forEach(PortPair::close);
         }
+    }
+
+    /** Restarts at another address with a short quiet period, and waits until the large object is in 3+1 shards. */
+    private void encodeAtAnotherAddress() throws Exception {
+        eventually("PUT", s3, LARGE, content(LARGE));
+        objects.add(LARGE);
+        server.kill();
+        host = "127.0.0.2";
+        start("-master.encodeQuietFor=1s", "-master.encodeMinSizeMB=2");
+        Await.until(
+                "each disk has a shard, and none a replica of their volume",
+                Await.MAX_TIMEOUT,
+                () -> IntStream.range(0, DISKS).allMatch(this::hasOnlyShard));
+        write();
+        Await.until("the cluster is healthy at its new address", Await.MAX_TIMEOUT, this::check);
+    }
+
+    private boolean hasOnlyShard(int disk) {
+        List<String> names = List.of(directory.resolve("d" + disk).toFile().list());
+        return names.stream()
+                .anyMatch(name -> name.matches(".*\\.ec0[0-3]") && !names.contains(name.replaceFirst("ec0.$", "dat")));
     }
 
     private void loseAndReplace(Case loss) throws Exception {
@@ -104,7 +136,7 @@ class SeveralDisksIT {
         List<String> arguments = new ArrayList<>(List.of(
                 "server",
                 "-s3",
-                "-ip=127.0.0.1",
+                "-ip=" + host,
                 "-dir="
                         + String.join(
                                 ",",
@@ -125,13 +157,13 @@ class SeveralDisksIT {
     }
 
     private boolean check() throws Exception {
-        return ToolResult.run(directory, "cluster.check", "shell", "-master=127.0.0.1:" + master)
+        return ToolResult.run(directory, "cluster.check", "shell", "-master=" + host + ":" + master)
                         .code()
                 == 0;
     }
 
     private static String content(String object) {
-        return object.repeat(10_000);
+        return object.equals(LARGE) ? new String(new Seed(1).bytes(LARGE_BYTES), ISO_8859_1) : object.repeat(10_000);
     }
 
     private void write() throws Exception {
@@ -169,10 +201,10 @@ class SeveralDisksIT {
     private HttpResponse<String> send(String method, int port, String path, String body)
             throws IOException, InterruptedException {
         return http.send(
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                HttpRequest.newBuilder(URI.create("http://" + host + ":" + port + path))
                         .timeout(Duration.ofSeconds(30))
-                        .method(method, BodyPublishers.ofString(body))
+                        .method(method, BodyPublishers.ofString(body, ISO_8859_1))
                         .build(),
-                BodyHandlers.ofString());
+                BodyHandlers.ofString(ISO_8859_1));
     }
 }

@@ -4,6 +4,7 @@ import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.net.PortPair;
 import dev.kelpfs.testkit.process.ManagedProcess;
+import dev.kelpfs.testkit.process.ProcessPlan;
 import dev.kelpfs.testkit.process.Signal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +31,8 @@ final class VolumeCluster implements AutoCloseable {
     private final List<Server> servers = new ArrayList<>();
     private @Nullable ManagedProcess master;
     private @Nullable Filer filer;
+    private String serverHost = HOST;
+    private Optional<Path> masterHostsFile = Optional.empty();
 
     /** A volume server in the cluster. */
     final class Server {
@@ -45,7 +48,11 @@ final class VolumeCluster implements AutoCloseable {
 
         /** Returns the host and port, as listed by the master. */
         String address() {
-            return HOST + ":" + ports.http();
+            return serverHost + ":" + ports.http();
+        }
+
+        int grpcPort() {
+            return ports.grpc();
         }
 
         Path data() {
@@ -73,7 +80,8 @@ final class VolumeCluster implements AutoCloseable {
                     directory.path(),
                     List.of(
                             "volume",
-                            "-ip=" + HOST,
+                            "-ip=" + serverHost,
+                            "-ip.bind=" + HOST,
                             "-port=" + ports.http(),
                             "-dir=" + data(),
                             "-rack=" + rack,
@@ -157,12 +165,25 @@ final class VolumeCluster implements AutoCloseable {
         List<String> arguments = new ArrayList<>(
                 List.of("master", "-ip=" + HOST, "-port=" + masterPorts.http(), "-mdir=" + directory.resolve("mdir")));
         arguments.addAll(List.of(flags));
-        ManagedProcess started = ManagedProcess.start(WeedLauncher.plan("master", directory.path(), arguments));
+        ProcessPlan plan = WeedLauncher.plan("master", directory.path(), arguments);
+        ManagedProcess started = ManagedProcess.start(masterHostsFile
+                .map(file -> WeedLauncher.withJavaOption(plan, "-Djdk.net.hosts.file=" + file))
+                .orElse(plan));
         master = started;
         started.awaitUntil(
                 "the master is healthy",
                 TIMEOUT,
                 () -> http.get(master() + "/cluster/healthz").status() == 200);
+    }
+
+    /** Makes the volume servers advertise {@code localhost}, which the master looks up in this file. Call it first. */
+    void resolveServersWith(Path hostsFile) {
+        serverHost = "localhost";
+        masterHostsFile = Optional.of(hostsFile);
+    }
+
+    int masterGrpcPort() {
+        return masterPorts.grpc();
     }
 
     Filer startFiler() throws InterruptedException {

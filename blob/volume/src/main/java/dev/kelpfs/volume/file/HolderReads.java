@@ -1,10 +1,10 @@
 package dev.kelpfs.volume.file;
 
-import dev.kelpfs.http.ProxyHeaders;
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.kelpfs.content.ByteRanges;
 import dev.kelpfs.core.Caches;
 import dev.kelpfs.http.Exchange;
+import dev.kelpfs.http.ProxyHeaders;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.http.client.PeerClient;

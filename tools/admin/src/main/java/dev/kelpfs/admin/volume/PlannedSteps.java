@@ -42,7 +42,7 @@ public final class PlannedSteps {
     public PlannedSteps(Admin admin, Reporter reporter, long bytesPerSecond) {
         this.admin = admin;
         this.reporter = reporter;
-        this.steps = new StepRunner(admin.channels(), admin.random(), bytesPerSecond);
+        this.steps = new StepRunner(admin.channels(), admin.random(), admin.ticker(), bytesPerSecond);
     }
 
     /** Builds a plan from the current cluster state. */

@@ -34,6 +34,8 @@ final class DiskLayout {
     /** The number of disks that hold metadata. A quorum survives the loss of one. */
     static final int METADATA_DISKS = 3;
 
+    private static final String MASTER = "master";
+
     /** What fails together. */
     enum Domain {
         DEVICE,
@@ -92,7 +94,7 @@ final class DiskLayout {
         if (!metadata.isEmpty()) requireMetadataDirectories();
     }
 
-    /** Masters and filers know each other by address, so they would never elect a leader if all addresses changed. */
+    /** The masters and filers on the disks may move, except that a master finds its directory by its HTTP port. */
     private static void requireSameMetadata(Map<String, ServerAddress> recorded, Map<String, ServerAddress> requested)
             throws StartException {
         if (recorded.isEmpty() && !requested.isEmpty())
@@ -101,15 +103,11 @@ final class DiskLayout {
         if (!recorded.isEmpty() && requested.isEmpty())
             throw new StartException(
                     "the directories were set up with their own masters; remove -master.peers and -master=false");
-        for (Map.Entry<String, ServerAddress> each : new TreeMap<>(requested).entrySet()) {
-            String role = each.getKey();
-            ServerAddress before = recorded.getOrDefault(role, each.getValue());
-            if (before.equals(each.getValue())) continue;
-            throw new StartException("the directories were set up with the " + role + " at " + before
-                    + ", which cannot change to " + each.getValue() + "; start with -ip=" + before.host() + " -" + role
-                    + ".port=" + before.httpPort() + " -" + role + ".port.grpc=" + before.grpcPort()
-                    + ", and use -ip.bind to listen on other addresses");
-        }
+        ServerAddress before = recorded.get(MASTER);
+        ServerAddress now = requested.get(MASTER);
+        if (before != null && now != null && before.httpPort() != now.httpPort())
+            throw new StartException("the directories were set up with the master on port " + before.httpPort()
+                    + ", which cannot change to " + now.httpPort() + "; start with -master.port=" + before.httpPort());
     }
 
     /** Rejects a directory whose place has been given to another one, since its metadata is stale. */

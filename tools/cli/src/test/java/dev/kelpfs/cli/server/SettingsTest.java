@@ -90,15 +90,12 @@ class SettingsTest {
     }
 
     @Test
-    void metadataOnDisksKeepsItsAddresses() throws Exception {
+    void metadataOnDisksKeepsOnlyTheMasterPort() throws Exception {
         onDisks("-ip=localhost");
         onDisks("-ip=localhost", "-filer", "-filer.port=7000");
-        onDisks("-ip=localhost");
-        onDisks("-ip=localhost", "-ip.bind=0.0.0.0", "-filer", "-filer.port=7000", "-filer.port.grpc=17000");
-        assertThatThrownBy(() -> onDisks("-ip=localhost", "-filer"))
-                .hasMessageContaining("start with -ip=localhost -filer.port=7000");
-        assertThatThrownBy(() -> onDisks("-ip=10.0.0.1"))
-                .hasMessageContaining("master at localhost:9333, which cannot change to 10.0.0.1:9333");
+        onDisks("-ip=10.0.0.1", "-filer");
+        assertThatThrownBy(() -> onDisks("-ip=10.0.0.1", "-master.port=7000"))
+                .hasMessageContaining("master on port 9333, which cannot change to 7000");
         assertThatThrownBy(() -> onDisks("-ip=localhost", "-master.peers=localhost:9333,b:9333,c:9333"))
                 .hasMessageContaining("set up with their own masters");
     }
