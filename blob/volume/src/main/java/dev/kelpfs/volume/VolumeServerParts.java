@@ -188,7 +188,7 @@ final class VolumeServerParts {
                 store,
                 this::corruption,
                 master::volumesChanged,
-                freezes,
+                freezes::apply,
                 environment.ticker(),
                 config.get(VolumeServerConfig.SCRUB_BYTES_PER_SECOND)));
         FileServices services = fileServices();

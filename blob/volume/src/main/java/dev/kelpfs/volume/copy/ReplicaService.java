@@ -21,7 +21,6 @@ import dev.kelpfs.storage.volume.ReadOnlyCause;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.storage.volume.VolumeRecords.IndexState;
 import dev.kelpfs.storage.volume.VolumeStats;
-import dev.kelpfs.volume.admin.VolumeFreezes;
 import dev.kelpfs.volume.grpc.CallResponses;
 import dev.kelpfs.volume.grpc.LongTaskThreads;
 import dev.kelpfs.wire.kelp.ChecksumsRequest;
@@ -62,10 +61,16 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
     private final Store store;
     private final Supplier<CorruptionResponse> corruptRecords;
     private final Runnable slotsChanged;
-    private final VolumeFreezes freezes;
+    private final Freezes freezes;
     private final Ticker ticker;
     private final long bytesPerSecond;
     private final LongTaskThreads threads = new LongTaskThreads("checksum comparisons are", MAX_CONCURRENT);
+
+    /** Acquires, renews and releases the freezes of moves; may block. */
+    @FunctionalInterface
+    public interface Freezes {
+        void apply(FreezeRequest request) throws StatusException;
+    }
 
     /**
      * Creates the service.
@@ -78,7 +83,7 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
             Store store,
             Supplier<CorruptionResponse> corruptRecords,
             Runnable slotsChanged,
-            VolumeFreezes freezes,
+            Freezes freezes,
             Ticker ticker,
             long bytesPerSecond) {
         this.slotsChanged = slotsChanged;
