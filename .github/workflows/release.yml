@@ -31,11 +31,10 @@ jobs:
             exit 1
           fi
       - run: JAVA17_HOME="$JAVA_HOME_17_X64" .ci/run
-      - name: Build the archives
-        run: |
-          ./weed package -dir="$RUNNER_TEMP/release" -deb -runtime
-          cd "$RUNNER_TEMP/release"
-          sha256sum kelp* > SHA256SUMS
+      - name: Build the artifacts
+        run: ./release "$RUNNER_TEMP/release"
+      - name: Build the documentation
+        run: site/build
       - name: Create a draft release
         env:
           GH_TOKEN: ${{ github.token }}
