@@ -17,6 +17,7 @@ public final class AccessControl {
     private final TokenKey filerReads;
     private final ClusterKey clusterKey;
     private volatile boolean trustsNetwork;
+    private volatile RecoveryCallers recovery;
 
     /**
      * Creates the access control from the settings.
@@ -35,6 +36,7 @@ public final class AccessControl {
                 new TokenKey(settings.filers().readKey(), settings.filers().readSeconds(), clock);
         this.clusterKey = new ClusterKey(settings.clusterKey(), clock);
         this.trustsNetwork = settings.trustsNetwork();
+        this.recovery = settings.recovery();
     }
 
     /**
@@ -49,6 +51,7 @@ public final class AccessControl {
         filerWrites.rotateTo(settings.filers().writeKey(), settings.filers().writeSeconds());
         filerReads.rotateTo(settings.filers().readKey(), settings.filers().readSeconds());
         clusterKey.rotateTo(settings.clusterKey());
+        recovery = settings.recovery();
         trustsNetwork = settings.trustsNetwork();
     }
 
@@ -105,6 +108,10 @@ public final class AccessControl {
      */
     boolean trustsNetwork() {
         return trustsNetwork;
+    }
+
+    RecoveryCallers recovery() {
+        return recovery;
     }
 
     /** Returns whether all gRPC calls are allowed, regardless of the caller. */

@@ -1,6 +1,7 @@
 package dev.kelpfs.serving;
 
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.core.tls.AllowedCommonNames;
 import dev.kelpfs.rpc.CallToken;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
@@ -10,6 +11,9 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -42,6 +46,7 @@ final class RpcGuard implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         Status denial = access.isOpen() ? null : denial(call, headers);
+        if (denial == null) denial = recoveryDenial(call);
         if (denial == null) return next.startCall(call, headers);
         log(call, denial);
         call.close(denial, new Metadata());
@@ -54,7 +59,8 @@ final class RpcGuard implements ServerInterceptor {
                 || (address != null && access.whiteList().allows(address));
         RpcPermissions callers = RpcPermissions.of(call.getMethodDescriptor().getFullMethodName())
                 .callers();
-        boolean isAuthenticated = hasCertificate(call) || access.clusterKey().accepts(CallToken.of(headers));
+        boolean isAuthenticated =
+                certificate(call).isPresent() || access.clusterKey().accepts(CallToken.of(headers));
         if (access.trustsNetwork()) {
             if (callers == RpcPermissions.KNOWN || (callers == RpcPermissions.LISTED && isListed)) return null;
             if (callers == RpcPermissions.LISTED) return unlisted(call);
@@ -70,6 +76,22 @@ final class RpcGuard implements ServerInterceptor {
                         + " for SeaweedFS servers and clients, set trustNetwork = true under [grpc] on the Kelp servers");
     }
 
+    /** Checks the additional permission of a method that restores or destroys deleted data, and logs its caller. */
+    private @Nullable Status recoveryDenial(ServerCall<?, ?> call) {
+        String method = call.getMethodDescriptor().getFullMethodName();
+        String permission = RpcPermissions.of(method).permission();
+        if (permission.isEmpty()) return null;
+        InetAddress address = address(call);
+        Optional<String> name = certificate(call).flatMap(AllowedCommonNames::commonName);
+        String caller = name.map(each -> each + " at ").orElse("")
+                + (address == null ? "an unknown address" : address.getHostAddress());
+        boolean isAllowed = access.recovery().allows(permission, name, address);
+        LOG.info("{} by {} was {}", method, caller, isAllowed ? "allowed" : "denied");
+        return isAllowed
+                ? null
+                : Status.PERMISSION_DENIED.withDescription(caller + " is not listed in guard." + permission);
+    }
+
     private static Status unlisted(ServerCall<?, ?> call) {
         InetAddress address = address(call);
         String caller = address == null ? "the caller" : address.getHostAddress();
@@ -83,13 +105,13 @@ final class RpcGuard implements ServerInterceptor {
                 : null;
     }
 
-    private static boolean hasCertificate(ServerCall<?, ?> call) {
+    private static Optional<X509Certificate> certificate(ServerCall<?, ?> call) {
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-        if (session == null) return false;
+        if (session == null) return Optional.empty();
         try {
-            return session.getPeerCertificates().length > 0;
+            return Arrays.stream(session.getPeerCertificates()).findFirst().map(X509Certificate.class::cast);
         } catch (SSLPeerUnverifiedException e) {
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -192,17 +192,19 @@ enum RpcPermissions {
               Read
             kelp_pb.Recovery
               Status always
-              Configure always
+              Configure always purge
               ListHeld always
-              Plan always
-              Restore always
+              Plan always restore
+              Restore always restore
               GetRestore always
-              CancelRestore always
-              Purge always
+              CancelRestore always restore
+              Purge always purge
               CreateSnapshot always
-              DeleteSnapshot always
-              ScheduleSnapshots always
+              DeleteSnapshot always purge
+              ScheduleSnapshots always purge
               DiffSnapshot always
+              ExportSnapshot always
+              ImportSnapshot always large purge
             kelp_pb.FilerDigests
               Digests always
             kelp_pb.Process
@@ -225,8 +227,9 @@ enum RpcPermissions {
      * The table entry for a method.
      *
      * @param maxMessageBytes maximum size of each inbound message
+     * @param permission the list of {@link RecoveryCallers} that applies in addition, or empty
      */
-    record Method(RpcPermissions callers, int maxMessageBytes) {}
+    record Method(RpcPermissions callers, int maxMessageBytes, String permission) {}
 
     private static final Map<String, Method> BY_NAME = read();
 
@@ -240,7 +243,12 @@ enum RpcPermissions {
                         words.contains("record") ? RECORD_BYTES : words.contains("large") ? LARGE_BYTES : DEFAULT_BYTES;
                 RpcPermissions callers =
                         words.contains("listed") ? LISTED : words.contains("always") ? ALWAYS_KNOWN : KNOWN;
-                methods.put(service + "/" + words.getFirst(), new Method(callers, bytes));
+                methods.put(
+                        service + "/" + words.getFirst(),
+                        new Method(
+                                callers,
+                                bytes,
+                                words.contains("purge") ? "purge" : words.contains("restore") ? "restore" : ""));
             } else {
                 service = line;
             }

@@ -18,18 +18,21 @@ import java.util.stream.Stream;
  * @param trustsNetwork whether gRPC calls are exempt from tokens, for clusters with SeaweedFS servers or clients
  * @param origins web origins that may make changes, such as {@code https://files.example.org}; other origins may only
  *     read
+ * @param recovery the callers that may restore and purge
  */
 public record SecuritySettings(
         TokenSettings volumes,
         TokenSettings filers,
         List<String> whiteList,
         boolean trustsNetwork,
-        List<String> origins) {
+        List<String> origins,
+        RecoveryCallers recovery) {
     /** The configuration keys for these settings. */
     public static final List<KnownKey> KEYS = Stream.of(
                     KnownKey.read(
                             "jwt.signing", "key", "read.key", "expires_after_seconds", "read.expires_after_seconds"),
                     KnownKey.read("guard", "white_list"),
+                    RecoveryCallers.KEYS,
                     KnownKey.read("grpc", "trustNetwork"))
             .flatMap(List::stream)
             .toList();
@@ -44,7 +47,7 @@ public record SecuritySettings(
 
     /** Creates settings that do not trust the network. */
     public SecuritySettings(TokenSettings volumes, TokenSettings filers, List<String> whiteList) {
-        this(volumes, filers, whiteList, false, List.of());
+        this(volumes, filers, whiteList, false, List.of(), RecoveryCallers.ALL);
     }
 
     /**
@@ -64,7 +67,8 @@ public record SecuritySettings(
                         .distinct()
                         .toList(),
                 configuration.flag("grpc.trustNetwork", false),
-                configuration.stringList("cors.allowed_origins.values"));
+                configuration.stringList("cors.allowed_origins.values"),
+                RecoveryCallers.of(configuration));
     }
 
     private static TokenSettings tokens(Configuration configuration, String section) throws ConfigurationException {
@@ -81,11 +85,11 @@ public record SecuritySettings(
     }
 
     public SecuritySettings withVolumes(TokenSettings value) {
-        return new SecuritySettings(value, filers, whiteList, trustsNetwork, origins);
+        return new SecuritySettings(value, filers, whiteList, trustsNetwork, origins, recovery);
     }
 
     public SecuritySettings withWhiteList(String... entries) {
-        return new SecuritySettings(volumes, filers, List.of(entries), trustsNetwork, origins);
+        return new SecuritySettings(volumes, filers, List.of(entries), trustsNetwork, origins, recovery);
     }
 
     /** Returns the key for {@link ClusterKey}, or the empty string if no JWT key is set. */

@@ -273,6 +273,11 @@ final class MasterEndpoints {
         }
 
         @Override
+        public void pruneVolume(int volumeId) throws IOException {
+            leading().collections.prune(new VolumeId(volumeId));
+        }
+
+        @Override
         public VolumeHolders holders(int volumeId) throws IOException {
             ClusterController leader = leading();
             VolumeId volume = new VolumeId(volumeId);

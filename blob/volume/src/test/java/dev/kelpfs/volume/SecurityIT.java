@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.core.token.TokenKey;
+import dev.kelpfs.serving.RecoveryCallers;
 import dev.kelpfs.serving.SecuritySettings;
 import dev.kelpfs.serving.TokenSettings;
 import dev.kelpfs.testkit.TestDirectories;
@@ -151,7 +152,12 @@ class SecurityIT {
     @Test
     void deniesCrossSiteWritesUnlessOriginAllowed(TestDirectory directory) throws Exception {
         SecuritySettings named = new SecuritySettings(
-                TokenSettings.NONE, TokenSettings.NONE, List.of(), false, List.of("http://good.example"));
+                TokenSettings.NONE,
+                TokenSettings.NONE,
+                List.of(),
+                false,
+                List.of("http://good.example"),
+                RecoveryCallers.ALL);
         try (RunningServer server = RunningServer.start(directory.path(), config -> config.withSecurity(named))) {
             server.allocate(3);
             assertThat(server.put(FILE, HELLO, "Origin", "http://evil.example").statusCode())

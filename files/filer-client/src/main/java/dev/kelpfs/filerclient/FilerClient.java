@@ -8,6 +8,7 @@ import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.DaemonThreads;
 import dev.kelpfs.core.FileId;
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerCalls.WithoutIds;
 import dev.kelpfs.filerclient.FilerException.Reason;
@@ -74,12 +75,16 @@ import java.util.function.Function;
  * another client's concurrent change.
  */
 public final class FilerClient implements AutoCloseable {
+    /** How long a write waits for the filer to evict held data. Source: docs/undelete.md, When disks run low. */
+    private static final Duration MAX_RECLAIM_WAIT = Duration.ofMinutes(10);
+
     private static final int MAX_FETCH_HOURS = 6;
 
     private final ExecutorService threads;
     private final RpcRuntime runtime;
     private final RpcChannels channels;
     private final FilerCalls calls;
+    private final Ticker ticker;
     private final ConditionalChanges conditional;
     private final FileData data;
     private final AtomicLong lockSequence = new AtomicLong();
@@ -92,6 +97,7 @@ public final class FilerClient implements AutoCloseable {
         this.runtime = RpcRuntime.start(1, threads);
         this.channels = new RpcChannels(runtime, options.tls());
         this.calls = new FilerCalls(options, channels);
+        this.ticker = options.ticker();
         this.conditional = new ConditionalChanges(calls);
         this.data = new FileData(this, options, threads, readTokens);
         this.stored = this;
@@ -103,6 +109,7 @@ public final class FilerClient implements AutoCloseable {
         this.runtime = stored.runtime;
         this.channels = stored.channels;
         this.calls = new FilerCalls(stored.calls);
+        this.ticker = stored.ticker;
         this.conditional = new ConditionalChanges(calls);
         this.data = new FileData(this, options, threads, readTokens);
         this.stored = stored;
@@ -486,6 +493,16 @@ public final class FilerClient implements AutoCloseable {
                 .setRack(requested.rack())
                 .setDataNode(requested.node())
                 .build();
+        long startNanos = ticker.nanos();
+        while (true) {
+            boolean mayWait = ticker.since(startNanos).compareTo(MAX_RECLAIM_WAIT) < 0;
+            AssignedData assigned = assign(path, request, mayWait);
+            if (assigned.getPlace().getError().isEmpty()) return assigned;
+        }
+    }
+
+    /** Returns an error only if it may wait and the filer, which has already waited, is still freeing space. */
+    private AssignedData assign(String path, AssignVolumeRequest request, boolean mayWait) throws FilerException {
         String operation = "assignment for " + path;
         return calls.call(operation, List.of(path), (stub, address) -> {
             InBandError error = new InBandError(path);
@@ -497,7 +514,7 @@ public final class FilerClient implements AutoCloseable {
                             .setPlace(filer.assignVolume(request))
                             .build());
             String message = assigned.getPlace().getError();
-            if (message.isEmpty()) return assigned;
+            if (message.isEmpty() || (mayWait && assigned.getReclaiming())) return assigned;
             throw FilerException.of(operation, address, error.code(message), message);
         });
     }

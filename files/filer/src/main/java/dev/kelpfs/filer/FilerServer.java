@@ -213,7 +213,8 @@ public final class FilerServer {
                 new RestoredVersions(),
                 environment.clock());
         server.addComponent(new RecoveryTasks(recovery, log, members, environment.ticker()));
-        client.reclaimWith(new BlockedWrites(recovery, members, environment.ticker(), server.threads()));
+        BlockedWrites blocked = new BlockedWrites(recovery, members, environment.ticker(), server.threads());
+        client.reclaimWith(blocked);
         server.grpc(new RecoveryCalls(recovery, server.threads()));
         ChunkProxy proxy = server.addComponent(new ChunkProxy(
                 client,
@@ -292,6 +293,7 @@ public final class FilerServer {
                 new NamedLocks(log, environment.clock(), environment.random()),
                 fileLocks,
                 client,
+                blocked::isReclaiming,
                 rules,
                 remote,
                 config.get(FilerConfig.PLACEMENT),

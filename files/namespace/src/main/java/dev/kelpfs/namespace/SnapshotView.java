@@ -13,11 +13,15 @@ import dev.kelpfs.namespace.changelog.RetentionPolicy;
 import dev.kelpfs.namespace.changelog.SnapshotRows;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.kelp.DirectorySnapshot;
+import dev.kelpfs.wire.kelp.SnapshotReaders;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,7 +34,6 @@ import java.util.TreeMap;
 final class SnapshotView {
     private static final int PAGE_ENTRIES = 1024;
     private static final int PAGE_BYTES = 4 << 20;
-    private static final int DIRECTORY_MODE = EntryMode.DIRECTORY | 0555;
 
     /** An odd multiplier that spreads snapshot ids over the inode numbers. */
     private static final long INODE_SPREAD = 0x9e3779b97f4a7c15L;
@@ -66,10 +69,15 @@ final class SnapshotView {
         RetentionPolicy policy = log.retention();
         Optional<EntryPath> root = policy.viewedDirectory(viewed);
         if (root.isEmpty()) return Optional.empty();
-        if (viewed.isIn(root.get())) return live.find(root.get()).map(SnapshotView::listOfSnapshots);
+        if (viewed.isIn(root.get()))
+            return live.find(root.get())
+                    .map(directory -> listOfSnapshots(
+                            directory, policy.snapshotsOf(root.get()).getLast().getReaders()));
         Optional<Location> at = locate(policy, root.get(), viewed);
         if (at.isEmpty()) return Optional.empty();
-        return find(at.get().snapshot, at.get().path).map(entry -> shown(at.get().snapshot, viewed.name(), entry));
+        Optional<Entry> current = live.stored(at.get().path);
+        return find(at.get().snapshot, at.get().path)
+                .map(entry -> shown(at.get().snapshot, viewed.name(), restricted(entry, current)));
     }
 
     /** Returns the entry that a live path had when a snapshot was created. */
@@ -79,7 +87,7 @@ final class SnapshotView {
         Optional<Entry> current = live.stored(path);
         log.moves().awaitNone(path);
         Optional<Entry> row = store.find(rows.of(path.parent()).child(path.name()));
-        Optional<Entry> entry = resolved(rows, row.isPresent() ? SnapshotRows.entry(row.get()) : current);
+        Optional<Entry> entry = resolved(rows, row.isPresent() ? SnapshotRows.entry(row.get(), store) : current);
         requireExisting(snapshot);
         return entry;
     }
@@ -89,7 +97,7 @@ final class SnapshotView {
         if (entry.isPresent() && !entry.get().getHardLinkId().isEmpty()) {
             Optional<Entry> row = store.find(rows.link(entry.get().getHardLinkId()));
             if (row.isPresent())
-                shared = SnapshotRows.entry(row.get())
+                shared = SnapshotRows.entry(row.get(), store)
                         .map(state ->
                                 state.toBuilder().setName(entry.get().getName()).build());
         }
@@ -143,7 +151,9 @@ final class SnapshotView {
                 byName.tailMap(range.from(), range.inclusive()).values()) {
             Optional<Entry> top =
                     snapshot.getName().startsWith(range.prefix()) ? find(snapshot, root) : Optional.empty();
-            if (top.isPresent() && !visitor.visit(shown(snapshot, snapshot.getName(), top.get()))) return;
+            if (top.isPresent()
+                    && !visitor.visit(shown(snapshot, snapshot.getName(), restricted(top.get(), live.stored(root)))))
+                return;
         }
     }
 
@@ -154,19 +164,51 @@ final class SnapshotView {
         log.moves().awaitNone(at.path);
         List<Entry> preserved = live.page(rows.of(at.path), range, PAGE_ENTRIES, PAGE_BYTES);
         NavigableMap<String, Optional<Entry>> merged = new TreeMap<>(NameOrder.BY_BYTES);
-        for (Entry entry : current) merged.put(entry.getName(), resolved(rows, Optional.of(entry)));
-        for (Entry row : preserved) merged.put(row.getName(), resolved(rows, SnapshotRows.entry(row)));
+        Map<String, Entry> byName = new HashMap<>();
+        for (Entry entry : current) {
+            byName.put(entry.getName(), entry);
+            merged.put(entry.getName(), resolved(rows, Optional.of(entry)));
+        }
+        long bytes = 0;
+        for (Entry row : preserved) {
+            // A small row may refer to a large entry.
+            if (bytes >= PAGE_BYTES) {
+                merged.tailMap(row.getName(), true).clear();
+                break;
+            }
+            Optional<Entry> entry = resolved(rows, SnapshotRows.entry(row, store));
+            merged.put(row.getName(), entry);
+            bytes += entry.map(Entry::getSerializedSize).orElse(0);
+        }
         for (List<Entry> page : List.of(current, preserved)) {
             if (!page.isEmpty()) merged.tailMap(page.getLast().getName(), false).clear();
         }
+        merged.replaceAll((name, entry) -> entry.map(old -> restricted(old, Optional.ofNullable(byName.get(name)))));
         requireExisting(at.snapshot);
         return merged;
     }
 
     /** The rows of a deleted snapshot are removed, after which live entries would show through. */
     private void requireExisting(DirectorySnapshot snapshot) throws IOException {
-        if (!log.retention().snapshotsOf(EntryPath.parse(snapshot.getPath())).contains(snapshot))
+        if (log.retention().snapshotsOf(EntryPath.parse(snapshot.getPath())).stream()
+                .noneMatch(each -> each.getId() == snapshot.getId()))
             throw new IOException("snapshot " + snapshot.getName() + " was deleted while it was read");
+    }
+
+    /** Withdraws the read access that the live entry no longer grants, so that a snapshot never bypasses a chmod. */
+    private static Entry restricted(Entry old, Optional<Entry> current) {
+        if (current.isEmpty() || EntryMode.isDirectory(old) != EntryMode.isDirectory(current.get())) return old;
+        FuseAttributes then = old.getAttributes();
+        FuseAttributes now = current.get().getAttributes();
+        // A former owner or group now counts among the others.
+        int same = 07 | (now.getUid() == then.getUid() ? 0700 : 0) | (now.getGid() == then.getGid() ? 070 : 0);
+        int granted = (now.getFileMode() & same) | ((now.getFileMode() & 07) * 0111 & ~same);
+        int mode = then.getFileMode() & ~((EntryMode.isDirectory(old) ? 0555 : 0444) & ~granted);
+        return mode == then.getFileMode()
+                ? old
+                : old.toBuilder()
+                        .setAttributes(then.toBuilder().setFileMode(mode))
+                        .build();
     }
 
     /** Gives an entry an identity of its own, so that clients do not take it for a link to the live file. */
@@ -179,13 +221,18 @@ final class SnapshotView {
         return shown.build();
     }
 
-    private static Entry listOfSnapshots(Entry directory) {
+    private static Entry listOfSnapshots(Entry directory, SnapshotReaders readers) {
+        int permitted = switch (readers) {
+            case SNAPSHOT_READERS_ALL -> 0555;
+            case SNAPSHOT_READERS_GROUP -> 0550;
+            case SNAPSHOT_READERS_OWNER, UNRECOGNIZED -> 0500;
+        };
         return Entry.newBuilder()
                 .setName(SnapshotPaths.DIRECTORY)
                 .setIsDirectory(true)
                 .putExtended(SnapshotPaths.MARKER, ByteString.copyFromUtf8("true"))
                 .setAttributes(directory.getAttributes().toBuilder()
-                        .setFileMode(directory.getAttributes().getFileMode() & DIRECTORY_MODE)
+                        .setFileMode(EntryMode.DIRECTORY | permitted)
                         .setFileSize(0)
                         .setInode(~directory.getAttributes().getInode()))
                 .build();

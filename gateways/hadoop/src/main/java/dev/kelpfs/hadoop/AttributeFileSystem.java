@@ -3,7 +3,9 @@ package dev.kelpfs.hadoop;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.EntryPathException;
+import dev.kelpfs.entry.SnapshotPaths;
 import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.filer.StatisticsResponse;
 import java.io.IOException;
 import java.net.URI;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.CommonPathCapabilities;
 import org.apache.hadoop.fs.FileStatus;
@@ -21,7 +24,9 @@ import org.apache.hadoop.fs.FsStatus;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.XAttrSetFlag;
 import org.apache.hadoop.fs.impl.PathCapabilitiesSupport;
+import org.apache.hadoop.fs.permission.FsAction;
 import org.apache.hadoop.fs.permission.FsPermission;
+import org.apache.hadoop.security.AccessControlException;
 import org.apache.hadoop.security.UserGroupInformation;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +46,7 @@ abstract class AttributeFileSystem extends FileSystem {
     private long blockBytes = BLOCK_BYTES;
     private String user = "";
     private String group = "";
+    private Supplier<List<String>> memberships = List::of;
 
     @Override
     public String getScheme() {
@@ -59,7 +65,9 @@ abstract class AttributeFileSystem extends FileSystem {
         ConnectionSettings settings = ConnectionSettings.of(name, configuration);
         uri = URI.create(
                 SCHEME + "://" + (name.getAuthority() == null ? settings.filer().http() : name.getAuthority()));
-        user = UserGroupInformation.getCurrentUser().getShortUserName();
+        UserGroupInformation caller = UserGroupInformation.getCurrentUser();
+        user = caller.getShortUserName();
+        memberships = () -> List.of(caller.getGroupNames());
         group = configuration.get("fs.seaweed.group", user);
         blockBytes = configuration.getLongBytes("fs.seaweed.block.size", BLOCK_BYTES);
         connected = Filer.connect(settings);
@@ -219,14 +227,32 @@ abstract class AttributeFileSystem extends FileSystem {
         return connected;
     }
 
-    /** Returns the filer path for a Hadoop path. */
+    /** Returns the filer path for a Hadoop path, unless it is in snapshots that the user must not read. */
     final EntryPath entryPath(Path path) throws IOException {
         checkPath(path);
         try {
-            return EntryPath.parse(makeQualified(path).toUri().getPath());
+            EntryPath parsed = EntryPath.parse(makeQualified(path).toUri().getPath());
+            for (EntryPath candidate : SnapshotPaths.candidates(parsed)) requireSnapshotReader(candidate);
+            return parsed;
         } catch (EntryPathException e) {
             throw new IOException(path + ": " + e.getMessage(), e);
         }
+    }
+
+    private void requireSnapshotReader(EntryPath directory) throws IOException {
+        Optional<Entry> snapshots =
+                filer().find(directory).filter(entry -> entry.containsExtended(SnapshotPaths.MARKER));
+        if (snapshots.isEmpty()) return;
+        FuseAttributes attributes = snapshots.get().getAttributes();
+        FsPermission permission = EntryAttributes.permission(attributes.getFileMode());
+        FsAction granted = permission.getOtherAction();
+        if (attributes.getUserName().equals(user)) granted = permission.getUserAction();
+        else if (attributes.getGroupNameList().stream()
+                .anyMatch(name -> name.equals(group) || memberships.get().contains(name)))
+            granted = permission.getGroupAction();
+        if (!granted.implies(FsAction.EXECUTE))
+            throw new AccessControlException(
+                    user + " may not read " + directory + "; see fs.snapshot.allow in weed shell");
     }
 
     final Optional<Entry> find(Path path) throws IOException {

@@ -75,14 +75,18 @@ public final class FileAccess {
     /** Returns whether the caller may perform the operation on a single file or directory. */
     public boolean allows(Caller caller, Use use, EntryPath path) {
         if (SecretDirectories.contains(path)) return caller.identity.isAdministrator();
-        Optional<EntryPath> live;
+        Optional<EntryPath> live = live(path);
+        FileAction action = FileAction.of(use, live.orElse(path), files.buckets());
+        return allows(caller, action, path) && (live.isEmpty() || allows(caller, action.inSnapshot(), path));
+    }
+
+    /** Returns the live path that a path in a snapshot shows, or empty if it is not in a snapshot. */
+    public Optional<EntryPath> live(EntryPath path) {
         try {
-            live = SnapshotPaths.live(path, files::find);
+            return SnapshotPaths.live(path, files::find);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        FileAction action = FileAction.of(use, live.orElse(path), files.buckets());
-        return allows(caller, action, path) && (live.isEmpty() || allows(caller, action.inSnapshot(), path));
     }
 
     private boolean allows(Caller caller, FileAction action, EntryPath path) {

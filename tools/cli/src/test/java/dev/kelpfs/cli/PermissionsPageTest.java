@@ -39,7 +39,8 @@ class PermissionsPageTest {
             With a white list, only listed addresses may call any method. With token keys and no white list, callers
             need a certificate or a token. With `grpc.trustNetwork`, anyone may call the methods below, except those in
             italics, which check the white list, and those in bold, which require a certificate, a token or a listed
-            address. A number after a method is its maximum message size in MiB; the default is 4.
+            address. A number after a method is its maximum message size in MiB; the default is 4. The methods that
+            restore or destroy deleted data also check [`guard.restore` and `guard.purge`](undelete.md#permissions).
 
             | Service | Methods |
             |---|---|

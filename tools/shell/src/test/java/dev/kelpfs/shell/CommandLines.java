@@ -53,6 +53,7 @@ final class CommandLines {
             entry("fs.snapshot.delete", "-name=s /a"),
             entry("fs.snapshot.diff", "-from=s /a"),
             entry("fs.snapshot.list", "/a"),
+            entry("fs.snapshot.allow", "/a"),
             entry("fs.snapshot.schedule", "/a"),
             entry("fs.undelete", "/a"),
             entry("fs.mergeVolumes", ""),

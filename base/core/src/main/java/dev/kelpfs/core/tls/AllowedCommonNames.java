@@ -17,10 +17,10 @@ import javax.naming.ldap.Rdn;
  * @param allowed exact names
  * @param suffix allows every name with this suffix, such as {@code .example.com}; empty for none
  */
-record AllowedCommonNames(List<String> allowed, String suffix) {
+public record AllowedCommonNames(List<String> allowed, String suffix) {
     static final AllowedCommonNames ALL = new AllowedCommonNames(List.of(), "");
 
-    AllowedCommonNames {
+    public AllowedCommonNames {
         allowed = List.copyOf(allowed);
     }
 
@@ -37,7 +37,8 @@ record AllowedCommonNames(List<String> allowed, String suffix) {
                         || (!suffix.isEmpty() && name.get().endsWith(suffix)));
     }
 
-    static Optional<String> commonName(X509Certificate certificate) {
+    /** Returns the common name of a certificate's subject, if it has one. */
+    public static Optional<String> commonName(X509Certificate certificate) {
         try {
             for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
                 if (part.getType().equalsIgnoreCase("CN")) return Optional.of(String.valueOf(part.getValue()));

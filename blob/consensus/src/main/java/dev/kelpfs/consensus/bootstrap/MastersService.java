@@ -66,6 +66,9 @@ public final class MastersService extends MastersImplBase {
         /** Deletes the empty volumes of a collection. */
         void pruneCollection(String collection) throws IOException, InterruptedException;
 
+        /** Deletes a volume if it is empty. */
+        void pruneVolume(int volumeId) throws IOException;
+
         /** Lists the servers that have or may have files of a volume. */
         VolumeHolders holders(int volumeId) throws IOException;
 
@@ -126,7 +129,8 @@ public final class MastersService extends MastersImplBase {
     public void pruneCollection(
             PruneCollectionRequest request, StreamObserver<PruneCollectionResponse> responseObserver) {
         complete(responseObserver, () -> {
-            administration.pruneCollection(request.getCollection());
+            if (request.getVolumeId() != 0) administration.pruneVolume(request.getVolumeId());
+            else administration.pruneCollection(request.getCollection());
             return PruneCollectionResponse.getDefaultInstance();
         });
     }

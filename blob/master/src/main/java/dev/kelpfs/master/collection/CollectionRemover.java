@@ -1,5 +1,6 @@
 package dev.kelpfs.master.collection;
 
+import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.master.growth.VolumeGrower;
 import dev.kelpfs.master.topology.LiveTopology;
 import dev.kelpfs.master.topology.NodeLocation;
@@ -132,6 +133,14 @@ public final class CollectionRemover {
             topology.forgetCollection(collection);
         } finally {
             grower.deletionEnded(collection);
+        }
+    }
+
+    /** Deletes a volume if it is empty and all its replicas are reachable. */
+    public void prune(VolumeId id) {
+        for (VolumeView volume : topology.volumes(new VolumeFilter("", false, id.bits()))) {
+            if (volume.defect().isEmpty() && deleteIfEmpty(volume))
+                LOG.info("Deleted empty volume {} to free its slot", id);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.kelpfs.content.RangeResponses;
 import dev.kelpfs.content.RangeResponses.RangeRules;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.SnapshotPaths;
 import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.filesystem.data.FileWriter;
 import dev.kelpfs.filesystem.data.LocalVolumes;
@@ -58,7 +59,7 @@ public final class FilerRoutes {
 
     private FilerRoutes(Parts parts) {
         Settings settings = parts.settings;
-        this.tokens = new TokenGuard(parts.access);
+        this.tokens = new TokenGuard(parts.access, parts.namespace::find);
         SmallChunkMerger small =
                 new SmallChunkMerger(parts.namespace.stored(), parts.reader, parts.files, settings, parts.clock);
         FileWrites writes = new FileWrites(
@@ -190,8 +191,11 @@ public final class FilerRoutes {
     /** Serves small file reads on the event loop and offloads everything else to a thread that may block. */
     private void start(Exchange exchange) throws IOException {
         Request request = exchange.request();
-        boolean isPlainRead =
-                HttpMethod.GET.equals(request.method()) && request.rawQuery().isEmpty() && origins.admits(request);
+        boolean isPlainRead = HttpMethod.GET.equals(request.method())
+                && request.rawQuery().isEmpty()
+                && origins.admits(request)
+                // Authorizing a path in a snapshot needs a lookup, which may block.
+                && SnapshotPaths.candidates(RequestPath.of(request).path()).isEmpty();
         if (isPlainRead) {
             authorize(request);
             if (reads.readNow(exchange)) return;

@@ -6,11 +6,15 @@ import dev.kelpfs.core.token.TokenKey;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.entry.SecretDirectories;
+import dev.kelpfs.entry.SnapshotPaths;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.serving.AccessControl;
 import dev.kelpfs.serving.RequestToken;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Verifies request tokens (JWT). A token must allow the request's method and all its paths. If no key is configured,
@@ -23,8 +27,10 @@ final class TokenGuard {
     private static final HttpException UNAUTHORIZED = new HttpException(401, "wrong jwt");
 
     private final AccessControl access;
+    private final SnapshotPaths.Lookup entries;
 
-    TokenGuard(AccessControl access) {
+    TokenGuard(AccessControl access, SnapshotPaths.Lookup entries) {
+        this.entries = entries;
         this.access = access;
     }
 
@@ -41,7 +47,21 @@ final class TokenGuard {
         List<String> methods = claims.texts("allowed_methods");
         if (!methods.isEmpty() && !methods.contains(request.method().name())) throw UNAUTHORIZED;
         List<String> prefixes = claims.texts("allowed_prefixes");
-        if (!prefixes.isEmpty() && !paths.stream().allMatch(path -> isUnderAny(path, prefixes))) throw UNAUTHORIZED;
+        if (prefixes.isEmpty()) return;
+        for (EntryPath path : paths) {
+            Optional<EntryPath> live = live(path);
+            if (!isUnderAny(live.orElse(path), prefixes)
+                    || (live.isPresent() && !isUnderAny(live.get(), claims.texts("allowed_snapshots"))))
+                throw UNAUTHORIZED;
+        }
+    }
+
+    private Optional<EntryPath> live(EntryPath path) {
+        try {
+            return SnapshotPaths.live(path, entries);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**

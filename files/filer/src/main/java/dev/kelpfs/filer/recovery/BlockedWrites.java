@@ -4,18 +4,27 @@ import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.KelpException;
 import dev.kelpfs.client.SpaceReclaimer;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.recovery.Recovery;
 import dev.kelpfs.wire.kelp.HeldUsage;
+import dev.kelpfs.wire.kelp.MastersGrpc;
+import dev.kelpfs.wire.kelp.PruneCollectionRequest;
 import dev.kelpfs.wire.kelp.RecoveryStatus;
 import dev.kelpfs.wire.kelp.RecoveryStatusRequest;
 import dev.kelpfs.wire.master.AssignRequest;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
 import dev.kelpfs.wire.master.VolumeListResponse;
+import io.grpc.Context;
+import io.grpc.Deadline;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -36,8 +45,14 @@ import org.slf4j.LoggerFactory;
 public final class BlockedWrites implements SpaceReclaimer {
     private static final Logger LOG = LoggerFactory.getLogger(BlockedWrites.class);
 
-    /** Shorter than the request timeout of filer clients, so that they get the reason for a failure. */
-    private static final Duration MAX_WAIT = Duration.ofSeconds(25);
+    /** How long a write waits while space is being freed. A vacuum of a large volume takes minutes. */
+    private static final Duration MAX_WAIT = Eviction.VACUUM_PERIOD;
+
+    /** How long evicted data may take to show as garbage, or an empty volume to disappear. */
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(25);
+
+    /** A gRPC caller gets its response this long before its deadline, and may then ask again. */
+    private static final Duration DEADLINE_MARGIN = Duration.ofSeconds(5);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
@@ -63,6 +78,9 @@ public final class BlockedWrites implements SpaceReclaimer {
     /** Lets one attempt evict for a low disk, which all placements share. */
     private final ReentrantLock diskLock = new ReentrantLock();
 
+    /** When a caller last stopped waiting because of its deadline. */
+    private volatile long deferredNanos;
+
     /**
      * Creates the reclaimer.
      *
@@ -74,6 +92,7 @@ public final class BlockedWrites implements SpaceReclaimer {
         this.masters = masters;
         this.ticker = ticker;
         this.threads = threads;
+        this.deferredNanos = ticker.nanos() - RETRY_INTERVAL.toNanos();
     }
 
     @Override
@@ -81,18 +100,34 @@ public final class BlockedWrites implements SpaceReclaimer {
         if (!failure.explanation().contains(NO_SLOTS)) return false;
         AssignRequest placement =
                 request.toBuilder().setCount(1).clearExpectedDataSize().build();
-        if (elapsed.compareTo(MAX_WAIT) >= 0 || (attempts.size() >= MAX_PLACEMENTS && !attempts.containsKey(placement)))
-            return false;
+        if (elapsed.compareTo(MAX_WAIT) >= 0
+                || Context.current().isCancelled()
+                || (attempts.size() >= MAX_PLACEMENTS && !attempts.containsKey(placement))) return false;
         CompletableFuture<Boolean> created = new CompletableFuture<>();
         CompletableFuture<Boolean> running = attempts.putIfAbsent(placement, created);
         if (running == null) start(placement, created);
+
         try {
             return (running == null ? created : running).get(RETRY_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            return true;
+            Deadline deadline = Context.current().getDeadline();
+            if (deadline == null || deadline.timeRemaining(TimeUnit.NANOSECONDS) > DEADLINE_MARGIN.toNanos())
+                return true;
+            deferredNanos = ticker.nanos();
+            return false;
         } catch (ExecutionException e) {
             throw new IllegalStateException("attempts never complete exceptionally", e);
         }
+    }
+
+    /** Returns whether the error of an assignment is one that an eviction may remove. */
+    public static boolean isShortage(String error) {
+        return error.contains(NO_SLOTS);
+    }
+
+    /** Returns whether a gRPC caller has just had to stop waiting for space that is being freed, and should ask again. */
+    public boolean isReclaiming() {
+        return ticker.since(deferredNanos).compareTo(RETRY_INTERVAL) < 0;
     }
 
     private void start(AssignRequest placement, CompletableFuture<Boolean> result) {
@@ -135,14 +170,23 @@ public final class BlockedWrites implements SpaceReclaimer {
         /** Whether the last step found that space is on its way. */
         private boolean isWaiting;
 
+        /** The volume whose slot is awaited. */
+        private Optional<VolumeId> evictedVolume = Optional.empty();
+
+        /** Each vacuumed volume with its revision before, because a stale list shows its garbage again. */
+        private final Set<List<Integer>> vacuumed = new HashSet<>();
+
+        private long progressNanos = ticker.nanos();
+
         Attempt(AssignRequest placement) {
             this.placement = placement;
         }
 
-        /** Returns whether the writes should try again. Those that arrived late have time left for another attempt. */
+        /** Returns whether the writes should try again. An attempt lasts as long as it makes progress. */
         boolean run() throws InterruptedException {
             long startNanos = ticker.nanos();
-            while (ticker.since(startNanos).compareTo(MAX_WAIT) < 0) {
+            while (ticker.since(progressNanos).compareTo(STALL_TIMEOUT) < 0
+                    && ticker.since(startNanos).compareTo(MAX_WAIT) < 0) {
                 try {
                     Progress progress = step();
                     if (progress != Progress.WAITING) return progress == Progress.HAS_SPACE;
@@ -153,7 +197,7 @@ public final class BlockedWrites implements SpaceReclaimer {
                 }
                 ticker.sleep(POLL_INTERVAL);
             }
-            return true;
+            return false;
         }
 
         private Progress step() throws NamespaceException, IOException {
@@ -174,14 +218,52 @@ public final class BlockedWrites implements SpaceReclaimer {
             SpaceShortage shortage = SpaceShortage.blocking(placement, list, reserve);
             if (freesSlots(shortage, status)) return Progress.WAITING;
             SpaceShortage.Pool own = SpaceShortage.fullVolumes(placement, list, reserve);
+            if (own.volumes().isEmpty() && freesVolume(list)) return Progress.WAITING;
             evictFromDisks(shortage);
             evictFromOwn(own);
             Duration sinceEviction = Eviction.sinceEviction(status());
-            if (sinceEviction.compareTo(Eviction.VACUUM_PERIOD) > 0) return Progress.HOPELESS;
             // Another filer may have evicted, so any recent eviction is worth the wait.
-            isWaiting = sinceEviction.compareTo(MAX_WAIT) < 0;
-            boolean hasVacuumed = Eviction.vacuum(masters, List.of(own)) || Eviction.vacuum(masters, shortage.pools());
-            return isWaiting || hasVacuumed ? Progress.WAITING : Progress.HOPELESS;
+            isWaiting = sinceEviction.compareTo(STALL_TIMEOUT) < 0;
+            boolean hasVacuumed = sinceEviction.compareTo(Eviction.VACUUM_PERIOD) <= 0
+                    && (vacuum(List.of(own)) || vacuum(shortage.pools()));
+            return isWaiting || hasVacuumed || (!own.volumes().isEmpty() && freesVolume(list))
+                    ? Progress.WAITING
+                    : Progress.HOPELESS;
+        }
+
+        private boolean vacuum(List<SpaceShortage.Pool> pools) throws IOException {
+            Optional<VolumeInformationMessage> volume = Eviction.vacuum(masters, pools);
+            if (volume.isPresent()
+                    && vacuumed.add(List.of(volume.get().getId(), volume.get().getCompactRevision())))
+                progressNanos = ticker.nanos();
+            return volume.isPresent();
+        }
+
+        /** Gives up one volume of another collection that has only held data, and returns whether it is being deleted. */
+        private boolean freesVolume(VolumeListResponse list) throws NamespaceException, IOException {
+            Map<VolumeId, Long> liveChunks = new HashMap<>();
+            for (VolumeInformationMessage volume : SpaceShortage.slotHolders(placement, list))
+                liveChunks.merge(
+                        new VolumeId(volume.getId()), volume.getFileCount() - volume.getDeleteCount(), Math::max);
+            if (liveChunks.isEmpty()) return false;
+            if (evictedVolume.filter(liveChunks::containsKey).isEmpty()) {
+                evictedVolume = liveChunks.entrySet().stream()
+                        .filter(each -> each.getValue() <= 0)
+                        .map(Map.Entry::getKey)
+                        .findAny();
+                if (evictedVolume.isEmpty()) evictedVolume = recovery.evictVolume(liveChunks);
+                if (evictedVolume.isEmpty()) return false;
+                progressNanos = ticker.nanos();
+            }
+            PruneCollectionRequest request = PruneCollectionRequest.newBuilder()
+                    .setVolumeId(evictedVolume.get().bits())
+                    .build();
+            masters.callLeader(
+                    "deletion of empty volume " + evictedVolume.get(),
+                    master -> MastersGrpc.newBlockingStub(master.getChannel())
+                            .withDeadline(master.getCallOptions().getDeadline())
+                            .pruneCollection(request));
+            return true;
         }
 
         /** Evicts one deleted bucket at a time, and returns whether its volumes are still being deleted. */
@@ -191,6 +273,7 @@ public final class BlockedWrites implements SpaceReclaimer {
             for (HeldUsage usage : status.getHeldList()) {
                 if (!Eviction.evictIfDeleted(recovery, shortage, usage.getBucket())) continue;
                 evictedBucket = usage.getBucket();
+                progressNanos = ticker.nanos();
                 return true;
             }
             return false;
@@ -201,7 +284,9 @@ public final class BlockedWrites implements SpaceReclaimer {
             diskLock.lock();
             try {
                 hasEvictedDisks = Eviction.sinceEviction(status()).compareTo(Eviction.SETTLE_TIME) > 0;
-                if (hasEvictedDisks) Eviction.evictBytes(recovery, shortage);
+                if (!hasEvictedDisks) return;
+                Eviction.evictBytes(recovery, shortage);
+                progressNanos = ticker.nanos();
             } finally {
                 diskLock.unlock();
             }

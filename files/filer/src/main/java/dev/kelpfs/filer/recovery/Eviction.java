@@ -121,16 +121,17 @@ final class Eviction {
     }
 
     /**
-     * Vacuums the volume with the most garbage, so that a check never waits for more than one.
+     * Vacuums the volume with the highest share of garbage, which needs the least space and time for what it frees, so that a check never waits for more than one.
      *
-     * @return false if none has enough
+     * @return the volume as it was listed, or empty if none has enough
      */
-    static boolean vacuum(KelpClient masters, List<SpaceShortage.Pool> pools) throws IOException {
+    static Optional<VolumeInformationMessage> vacuum(KelpClient masters, List<SpaceShortage.Pool> pools)
+            throws IOException {
         Optional<VolumeInformationMessage> volume = pools.stream()
                 .flatMap(pool -> pool.volumes().stream())
                 .filter(each -> each.getDeletedByteCount() > each.getSize() * (double) MIN_GARBAGE)
-                .max(Comparator.comparingLong(VolumeInformationMessage::getDeletedByteCount));
-        if (volume.isEmpty()) return false;
+                .max(Comparator.comparingDouble(each -> each.getDeletedByteCount() / (double) each.getSize()));
+        if (volume.isEmpty()) return volume;
         VacuumVolumeRequest request = VacuumVolumeRequest.newBuilder()
                 .setVolumeId(volume.get().getId())
                 .setGarbageThreshold(MIN_GARBAGE)
@@ -139,6 +140,6 @@ final class Eviction {
                 "vacuum of volume " + volume.get().getId(),
                 master -> master.withDeadlineAfter(VACUUM_PERIOD.toSeconds(), TimeUnit.SECONDS)
                         .vacuumVolume(request));
-        return true;
+        return volume;
     }
 }

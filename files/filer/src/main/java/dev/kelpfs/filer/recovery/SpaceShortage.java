@@ -25,6 +25,9 @@ import java.util.stream.Collectors;
  * @param slotsByCollection how many slots each collection occupies
  */
 record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByCollection) {
+    /** Twice the default of the volume servers' {@code -minFreeSpace}. */
+    private static final int VACUUM_MARGIN_PERCENT = 2;
+
     /**
      * Volumes that share their free space.
      *
@@ -45,7 +48,7 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
                     .forEach(volume -> collections
                             .computeIfAbsent(volume.getCollection(), _ -> new ArrayList<>())
                             .add(volume));
-            lowDisk(disk, reservePercent).ifPresent(pools::add);
+            lowDisk(disk, reservePercent, false).ifPresent(pools::add);
         }
         long slots = Math.max(0, Math.ceilDiv(maxSlots * reservePercent, 100) - freeSlots);
         Map<String, Long> slotsByCollection = new TreeMap<>();
@@ -67,7 +70,7 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
         List<Pool> pools = new ArrayList<>();
         Map<String, Long> slotsByCollection = new TreeMap<>();
         for (DiskInfo disk : usableDisks(request, list)) {
-            Optional<Pool> low = lowDisk(disk, reservePercent);
+            Optional<Pool> low = lowDisk(disk, reservePercent, true);
             low.ifPresent(pools::add);
             if (low.isPresent() || disk.getFreeVolumeCount() <= 0)
                 disk.getVolumeInfosList()
@@ -89,6 +92,17 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
                 full.values().stream()
                         .mapToLong(volume -> volume.getSize() - target)
                         .sum());
+    }
+
+    /** Returns the volumes of other collections that occupy the slots that an assignment lacks. */
+    static List<VolumeInformationMessage> slotHolders(AssignRequest request, VolumeListResponse list) {
+        return usableDisks(request, list).stream()
+                .filter(disk -> disk.getFreeVolumeCount() <= 0)
+                .flatMap(disk -> disk.getVolumeInfosList().stream())
+                .filter(volume -> !volume.getCollection().equals(request.getCollection()))
+                // A volume that has never been used was just created for a write.
+                .filter(volume -> volume.getFileCount() > 0 || volume.getCompactRevision() > 0)
+                .toList();
     }
 
     private static List<DiskInfo> usableDisks(AssignRequest request, VolumeListResponse list) {
@@ -114,8 +128,21 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
         return requested.isEmpty() || requested.equals(id);
     }
 
-    private static Optional<Pool> lowDisk(DiskInfo disk, int reservePercent) {
-        long missing = disk.getDiskTotalBytes() * reservePercent / 100 - disk.getDiskFreeBytes();
+    private static Optional<Pool> lowDisk(DiskInfo disk, int reservePercent, boolean isBlocking) {
+        long total = disk.getDiskTotalBytes();
+        // A vacuum writes a copy of a volume's live data before it frees anything.
+        long largest = disk.getVolumeInfosList().stream()
+                .mapToLong(volume -> volume.getSize() - volume.getDeletedByteCount())
+                .max()
+                .orElse(0);
+        long reserve = Math.max(
+                total * reservePercent / 100, Math.min(total / 2, largest + total * VACUUM_MARGIN_PERCENT / 100));
+        long missing = reserve - disk.getDiskFreeBytes();
+        // The volume server has stopped above the reserve, because its minimum of free space is higher.
+        if (isBlocking
+                && disk.getVolumeInfosCount() > 0
+                && disk.getVolumeInfosList().stream().allMatch(VolumeInformationMessage::getReadOnly))
+            missing = Math.max(missing, reserve);
         if (missing <= 0) return Optional.empty();
         Pool pool = pool(disk.getVolumeInfosList(), missing);
         disk.getEcShardInfosList().forEach(shards -> pool.ids.add(new VolumeId(shards.getId())));

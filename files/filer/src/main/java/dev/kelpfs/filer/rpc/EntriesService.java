@@ -3,6 +3,7 @@ package dev.kelpfs.filer.rpc;
 import static dev.kelpfs.filer.rpc.CallCompletion.require;
 
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filer.recovery.BlockedWrites;
 import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.filesystem.bucket.Draft;
 import dev.kelpfs.filesystem.bucket.Modifications;
@@ -20,6 +21,7 @@ import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.lock.StoredLeases.LeaseLostException;
 import dev.kelpfs.rpc.ResponseTrailers;
 import dev.kelpfs.wire.filer.AssignVolumeRequest;
+import dev.kelpfs.wire.filer.AssignVolumeResponse;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.CreateEntryResponse;
 import dev.kelpfs.wire.filer.Entry;
@@ -117,16 +119,19 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
 
     @Override
     public void assign(AssignVolumeRequest request, StreamObserver<AssignedData> out) {
-        CallCompletion.respond(
-                out,
-                () -> parts.log()
-                        .<AssignedData, StatusException>current(() -> AssignedData.newBuilder()
-                                .setPlace(cluster.assign(request))
-                                // The filer cannot revert an entry if data that a client stored is lost, even in
-                                // relaxed mode.
-                                .setSynced(true)
-                                .setEncrypted(isEncrypted(request))
-                                .build()));
+        CallCompletion.respond(out, () -> parts.log().<AssignedData, StatusException>current(() -> assigned(request)));
+    }
+
+    private AssignedData assigned(AssignVolumeRequest request) throws IOException {
+        AssignVolumeResponse place = cluster.assign(request);
+        return AssignedData.newBuilder()
+                .setPlace(place)
+                // The filer cannot revert an entry if data that a client stored is lost, even in relaxed mode.
+                .setSynced(true)
+                .setEncrypted(isEncrypted(request))
+                .setReclaiming(BlockedWrites.isShortage(place.getError())
+                        && parts.isReclaiming().getAsBoolean())
+                .build();
     }
 
     private boolean isEncrypted(AssignVolumeRequest request) throws IOException {

@@ -118,6 +118,7 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
             NamedLocks locks,
             FileLockRouter fileLocks,
             KelpClient client,
+            BooleanSupplier isReclaiming,
             Supplier<PathRules> rules,
             RemoteFiles remote,
             DefaultPlacement placement,

@@ -1,5 +1,6 @@
 package dev.kelpfs.filer.rpc;
 
+import com.google.protobuf.MessageLite;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.recovery.ItemVisitor;
@@ -10,6 +11,8 @@ import dev.kelpfs.wire.kelp.ConfigureRetentionRequest;
 import dev.kelpfs.wire.kelp.DirectorySnapshot;
 import dev.kelpfs.wire.kelp.HeldChunks;
 import dev.kelpfs.wire.kelp.ListHeldRequest;
+import dev.kelpfs.wire.kelp.PreservedEntries;
+import dev.kelpfs.wire.kelp.PreservedEntry;
 import dev.kelpfs.wire.kelp.PurgeRequest;
 import dev.kelpfs.wire.kelp.PurgeResponse;
 import dev.kelpfs.wire.kelp.RecoveryGrpc;
@@ -24,6 +27,7 @@ import dev.kelpfs.wire.kelp.RetentionState;
 import dev.kelpfs.wire.kelp.SnapshotDiffRequest;
 import dev.kelpfs.wire.kelp.SnapshotDifference;
 import dev.kelpfs.wire.kelp.SnapshotDifferences;
+import dev.kelpfs.wire.kelp.SnapshotImport;
 import dev.kelpfs.wire.kelp.SnapshotName;
 import dev.kelpfs.wire.kelp.SnapshotSchedule;
 import io.grpc.stub.StreamObserver;
@@ -35,7 +39,7 @@ import java.util.function.Function;
 
 /** The {@code kelp_pb.Recovery} gRPC service. Thread-safe. */
 public final class RecoveryCalls extends RecoveryGrpc.RecoveryImplBase {
-    private static final int ITEMS_PER_MESSAGE = 256;
+    private static final int MESSAGE_BYTES = 32 << 10;
 
     private final Recovery recovery;
     private final Executor threads;
@@ -121,17 +125,34 @@ public final class RecoveryCalls extends RecoveryGrpc.RecoveryImplBase {
                 visitor -> recovery.snapshots().diff(request, visitor));
     }
 
+    @Override
+    public void exportSnapshot(DirectorySnapshot request, StreamObserver<PreservedEntries> out) {
+        this.<PreservedEntry, PreservedEntries>stream(
+                out,
+                entries -> PreservedEntries.newBuilder().addAllEntries(entries).build(),
+                visitor -> recovery.transfer().export(request.getId(), visitor));
+    }
+
+    @Override
+    public void importSnapshot(SnapshotImport request, StreamObserver<DirectorySnapshot> out) {
+        CallCompletion.respond(out, () -> recovery.transfer().apply(request));
+    }
+
     private interface Source<T> {
         void visit(ItemVisitor<T> visitor) throws NamespaceException, IOException;
     }
 
-    private <T, M> void stream(StreamObserver<M> out, Function<List<T>, M> message, Source<T> source) {
+    private <T extends MessageLite, M> void stream(
+            StreamObserver<M> out, Function<List<T>, M> message, Source<T> source) {
         StreamingResponse<M> stream = CallCompletion.sender(out);
         threads.execute(() -> CallCompletion.stream(stream, responses -> {
             List<T> items = new ArrayList<>();
+            int[] bytes = new int[1];
             source.visit(item -> {
                 items.add(item);
-                if (items.size() < ITEMS_PER_MESSAGE) return;
+                bytes[0] += item.getSerializedSize();
+                if (bytes[0] < MESSAGE_BYTES) return;
+                bytes[0] = 0;
                 responses.send(message.apply(items));
                 items.clear();
             });

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.filer.FilerCluster;
+import dev.kelpfs.filer.cluster.ClusterRuntime;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.serving.SecuritySettings;
 import dev.kelpfs.serving.Server;
@@ -19,6 +21,8 @@ import dev.kelpfs.wire.filer.AppendToEntryRequest;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.LookupDirectoryEntryRequest;
 import dev.kelpfs.wire.filer.SeaweedFilerGrpc;
+import dev.kelpfs.wire.kelp.RecoveryGrpc;
+import dev.kelpfs.wire.kelp.SnapshotName;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -647,9 +651,47 @@ class FilesOverHttpIT {
                 .isEqualTo(201);
     }
 
+    @Test
+    void restrictedTokenReadsSnapshotsOnlyWithItsClaim() throws Exception {
+        String key = "0123456789abcdef0123456789abcdef";
+        Server secured = cluster.filer(
+                "snapshots",
+                config -> config.withSecurity(new SecuritySettings(
+                        TokenSettings.NONE, new TokenSettings("", 60, key, 60), List.of("127.0.0.0/8"))));
+        String address = secured.address().http();
+        for (String path : List.of("/d/own/file", "/d/other/file", "/d/own/.snapshot/real"))
+            RawHttpClient.send(address, "PUT", path, Map.of(), new byte[1]);
+        try (ClusterRuntime runtime = new ClusterRuntime(RealDisk.create());
+                RpcChannels channels = new RpcChannels(runtime.rpc())) {
+            RecoveryGrpc.newBlockingStub(channels.to(secured.address()))
+                    .createSnapshot(
+                            SnapshotName.newBuilder().setPath("/d").setName("s").build());
+        }
+        Map<String, String> plain = Map.of("Authorization", bearerToken(key, "/d"));
+        Map<String, String> claimed = Map.of(
+                "Authorization", signed(key, "{\"allowed_prefixes\":[\"/d/own\"],\"allowed_snapshots\":[\"/\"]}"));
+
+        assertThat(RawHttpClient.send(address, "GET", "/d/own/.snapshot/real", plain, new byte[0])
+                        .status())
+                .isEqualTo(200);
+        assertThat(RawHttpClient.send(address, "GET", "/d/.snapshot/s/own/file", plain, new byte[0])
+                        .status())
+                .isEqualTo(401);
+        assertThat(RawHttpClient.send(address, "GET", "/d/.snapshot/s/own/file", claimed, new byte[0])
+                        .status())
+                .isEqualTo(200);
+        assertThat(RawHttpClient.send(address, "GET", "/d/.snapshot/s/other/file", claimed, new byte[0])
+                        .status())
+                .isEqualTo(401);
+    }
+
     private static String bearerToken(String key, String allowedPrefix) throws GeneralSecurityException {
+        return signed(key, "{\"allowed_prefixes\":[\"" + allowedPrefix + "\"]}");
+    }
+
+    private static String signed(String key, String claims) throws GeneralSecurityException {
         Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
-        String claims = "{\"allowed_prefixes\":[\"" + allowedPrefix + "\"]}";
+
         String unsigned = base64.encodeToString("{\"alg\":\"HS256\",\"typ\":\"JWT\"}".getBytes(UTF_8)) + "."
                 + base64.encodeToString(claims.getBytes(UTF_8));
         Mac mac = Mac.getInstance("HmacSHA256");

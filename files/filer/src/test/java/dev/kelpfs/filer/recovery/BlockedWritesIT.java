@@ -120,5 +120,12 @@ class BlockedWritesIT {
         assertThat(RawHttpClient.send(filer.http(), "GET", "/buckets/third/live", Map.of(), new byte[0])
                         .body())
                 .isEqualTo(CONTENT);
+
+        // The bucket stays, but its volume now has only held data.
+        for (String name : List.of("live", "other")) delete("/buckets/third/" + name);
+        Await.until(
+                "the volume gives its slot to another bucket",
+                Await.MAX_TIMEOUT,
+                () -> put("/buckets/fourth/file").status() == 201);
     }
 }

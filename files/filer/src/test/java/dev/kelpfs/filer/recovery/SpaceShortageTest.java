@@ -43,10 +43,17 @@ class SpaceShortageTest {
 
     @Test
     void diskLacksWhatItsGarbageDoesNotCover() {
-        assertThat(shortage(100, 1, 99).pools()).isEmpty();
-        assertThat(shortage(70, 1, 99).pools())
+        assertThat(shortage(100, 1, 50).pools()).isEmpty();
+        assertThat(shortage(70, 1, 50).pools())
                 .extracting(SpaceShortage.Pool::bytes)
                 .containsExactly(28 * MIB);
+    }
+
+    @Test
+    void reserveLeavesSpaceToVacuumTheLargestVolume() {
+        assertThat(shortage(200, 1, 302).pools())
+                .extracting(SpaceShortage.Pool::bytes)
+                .containsExactly(118 * MIB);
     }
 
     @Test

@@ -18,9 +18,11 @@ import dev.kelpfs.wire.filer.SSEType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
@@ -88,29 +90,65 @@ public final class RewrapJob {
             failed++;
             problems.accept(path, String.valueOf(e.getMessage()));
         } catch (ObjectException | IllegalArgumentException e) {
-            // There is no point in continuing while the KMS is unavailable.
-            if (e instanceof ObjectException known && known.error() == ObjectError.SERVICE_UNAVAILABLE) throw e;
-            failed++;
-            problems.accept(path, String.valueOf(e.getMessage()));
+            report(path, e);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
     }
 
-    private void rewrap(EntryPath path, Entry entry) throws IOException {
-        Map<String, WrappedKey> rewrappedKeys = new HashMap<>();
-        boolean[] hasKeys = {false};
+    /** Returns an earlier state of an object with its keys rewrapped, or unchanged after reporting a problem. */
+    public Entry rewrapped(EntryPath path, Entry entry) {
+        try {
+            Map<String, WrappedKey> rewrappedKeys = rewrappedKeys(wrappedKeys(entry));
+            return withKeys(entry, json -> replaced(json, rewrappedKeys));
+        } catch (ObjectException | IllegalArgumentException e) {
+            report(path, e);
+            return entry;
+        }
+    }
+
+    /** Returns whether an earlier state of an object needs an old key version that the KMS still accepts. */
+    public boolean needsOldVersion(Entry entry) {
+        try {
+            return !rewrappedKeys(wrappedKeys(entry)).isEmpty();
+        } catch (ObjectException | IllegalArgumentException e) {
+            requireKms(e);
+            return false;
+        }
+    }
+
+    private void report(EntryPath path, RuntimeException failure) {
+        requireKms(failure);
+        failed++;
+        problems.accept(path, String.valueOf(failure.getMessage()));
+    }
+
+    /** There is no point in continuing while the KMS is unavailable. */
+    private static void requireKms(RuntimeException failure) {
+        if (failure instanceof ObjectException known && known.error() == ObjectError.SERVICE_UNAVAILABLE) throw failure;
+    }
+
+    private static Set<WrappedKey> wrappedKeys(Entry entry) {
+        Set<WrappedKey> keys = new HashSet<>();
         withKeys(entry, json -> {
             KeyRecord record = KeyRecord.parse(json);
-            if (!record.isWrapped()) return json;
-            hasKeys[0] = true;
-            WrappedKey old = record.wrapped();
-            if (!rewrappedKeys.containsKey(old.ciphertext())) {
-                versions.rewrapped(old).ifPresent(key -> rewrappedKeys.put(old.ciphertext(), key));
-            }
+            if (record.isWrapped()) keys.add(record.wrapped());
             return json;
         });
-        if (hasKeys[0]) objects++;
+        return keys;
+    }
+
+    /** Returns the replacements of the keys that have an old version, by their ciphertext. */
+    private Map<String, WrappedKey> rewrappedKeys(Set<WrappedKey> keys) {
+        Map<String, WrappedKey> rewrapped = new HashMap<>();
+        for (WrappedKey old : keys) versions.rewrapped(old).ifPresent(key -> rewrapped.put(old.ciphertext(), key));
+        return rewrapped;
+    }
+
+    private void rewrap(EntryPath path, Entry entry) throws IOException {
+        Set<WrappedKey> keys = wrappedKeys(entry);
+        Map<String, WrappedKey> rewrappedKeys = rewrappedKeys(keys);
+        if (!keys.isEmpty()) objects++;
         if (rewrappedKeys.isEmpty()) return;
         for (int attemptsLeft = MAX_ATTEMPTS - 1; !tryReplace(path, rewrappedKeys, attemptsLeft == 0); attemptsLeft--)
             Thread.onSpinWait();

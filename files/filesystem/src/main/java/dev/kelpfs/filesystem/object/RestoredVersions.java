@@ -2,6 +2,7 @@ package dev.kelpfs.filesystem.object;
 
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.recovery.LatestVersionRule;
 import dev.kelpfs.namespace.store.EntryReader;
 import dev.kelpfs.wire.filer.Entry;
@@ -15,15 +16,13 @@ import java.util.Optional;
  */
 public final class RestoredVersions implements LatestVersionRule {
     @Override
-    public Optional<Entry> afterRestore(EntryReader entries, EntryPath bucket, EntryPath versions, EntryPath restored)
+    public Optional<Entry> afterRestore(
+            EntryReader entries, EntryPath bucket, EntryPath versions, EntryPath restored, boolean isUndelete)
             throws IOException {
         Optional<VersionFolder> stored =
                 entries.find(versions).filter(EntryMode::isDirectory).map(VersionFolder::new);
         Versioning versioning = entries.find(bucket).map(Versioning::of).orElse(Versioning.OFF);
-        // Without a pointer, readers look for the newest version themselves.
-        if (versioning == Versioning.OFF
-                || stored.isEmpty()
-                || stored.get().latestId().isEmpty()) return Optional.empty();
+        if (versioning == Versioning.OFF || stored.isEmpty()) return Optional.empty();
         VersionFolder folder = stored.get();
         String path = versions.toString();
         KeyLocation location = new KeyLocation(
@@ -33,6 +32,15 @@ public final class RestoredVersions implements LatestVersionRule {
         Optional<StoredObject> plain = entries.find(location.object())
                 .flatMap(entry -> PlainObjects.at(entry, location.isMarker()))
                 .map(entry -> new StoredObject(location.key(), entry).asNullVersion());
+        // The directory went with its last marker, and has come back as it was then.
+        if (isUndelete
+                && plain.isPresent()
+                && restored.isIn(versions)
+                && (folder.latestId().isEmpty() || folder.latestName().equals(restored.name()))
+                && hasOnlyMarkers(entries, location))
+            return Optional.of(folder.withNullLatest().entry());
+        // Without a pointer, readers look for the newest version themselves.
+        if (folder.latestId().isEmpty()) return Optional.empty();
         Optional<StoredObject> named = folder.isNullLatest() ? plain : version(entries, location, folder.latestName());
         long latestNanos = named.map(StoredObject::versionNanos)
                 .orElse(VersionId.nanos(folder.latestId()).orElse(0));
@@ -51,6 +59,15 @@ public final class RestoredVersions implements LatestVersionRule {
         if (plain.isPresent() && plain.get().versionNanos() > latestNanos)
             changed = Optional.of(folder.withNullLatest());
         return changed.map(VersionFolder::entry);
+    }
+
+    private static boolean hasOnlyMarkers(EntryReader entries, KeyLocation location) throws IOException {
+        boolean[] onlyMarkers = {true};
+        entries.list(location.versions(), NameRange.startingWith(VersionFolder.fileName("")), entry -> {
+            onlyMarkers[0] = StoredObject.ofVersion(location.key(), entry).isDeleteMarker();
+            return onlyMarkers[0];
+        });
+        return onlyMarkers[0];
     }
 
     private static Optional<StoredObject> version(EntryReader entries, KeyLocation location, String name)

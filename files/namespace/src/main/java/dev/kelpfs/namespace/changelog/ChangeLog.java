@@ -352,7 +352,8 @@ public final class ChangeLog {
 
     /** Returns whether a batch should be committed now, because its commit may add many rows for snapshots. */
     public boolean mayPreserveMuch(StoreTransaction transaction) throws IOException {
-        return transaction.preservable * retention().maxCoveringSnapshots() >= MAX_SNAPSHOT_ROWS;
+        long snapshots = retention().maxCoveringSnapshots();
+        return snapshots > 0 && transaction.events.size() * snapshots + transaction.pinnable >= MAX_SNAPSHOT_ROWS;
     }
 
     /** Starts a transaction. */
@@ -381,12 +382,12 @@ public final class ChangeLog {
     public List<SubscribeMetadataResponse> commit(StoreTransaction transaction) throws IOException {
         Set<FileId> stored = uploads.end(transaction);
         OpenDrafts.record(transaction, clock);
-        retention.prepare(transaction);
-        try {
-            return commit(transaction, stored);
-        } finally {
-            retention.ended(transaction);
-        }
+        return retention.commit(transaction, () -> commit(transaction, stored));
+    }
+
+    /** Removes those of the {@link SharedRows} that no snapshot needs, or returns false while pins are being written. */
+    public boolean removeGarbage(List<EntryPath> rows) throws IOException {
+        return retention.removeGarbage(this, rows);
     }
 
     private List<SubscribeMetadataResponse> commit(StoreTransaction transaction, Set<FileId> stored)

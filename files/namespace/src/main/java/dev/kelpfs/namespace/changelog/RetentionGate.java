@@ -1,14 +1,21 @@
 package dev.kelpfs.namespace.changelog;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.store.EntryReader;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.StoreChange;
+import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.kelp.DataDeletion;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * snapshots need, and decides which unreferenced data is held instead of deleted. Thread-safe.
  */
 final class RetentionGate {
+    private static final long PIN_LOCK_MILLIS = 500;
+
     private final EntryStore store;
     private final LogWriter writer;
 
@@ -23,6 +32,12 @@ final class RetentionGate {
     private final AtomicLong writes = new AtomicLong();
 
     private volatile @Nullable Cached cached;
+
+    /**
+     * Keeps a pin from being written between the check and the removal of its row. Transactions that write pins share it.
+     * Between filers, the validation of reads does the same.
+     */
+    private final ReadWriteLock pinLock = new ReentrantReadWriteLock();
 
     private record Cached(RetentionPolicy policy, long writes) {}
 
@@ -52,28 +67,68 @@ final class RetentionGate {
         return policy;
     }
 
-    /** Completes a transaction that is about to be committed. */
-    void prepare(StoreTransaction transaction) throws IOException {
+    /** Completes a transaction, and then runs its commit. */
+    <T> T commit(StoreTransaction transaction, ChangeLog.Work<T, IOException> commit) throws IOException {
+        boolean pins = prepare(transaction);
+        if (pins) pinLock.readLock().lock();
+        try {
+            return commit.run();
+        } finally {
+            if (pins) pinLock.readLock().unlock();
+            ended(transaction);
+        }
+    }
+
+    /** Returns whether the transaction writes pins. */
+    private boolean prepare(StoreTransaction transaction) throws IOException {
         boolean releasesData = transaction.unneeded.stream()
                 .anyMatch(deletion -> !deletion.getPath().isEmpty());
-        if (transaction.events.isEmpty() && !releasesData) return;
+        if (transaction.events.isEmpty() && !releasesData && !transaction.hasSharedRows()) return false;
         RetentionPolicy policy = policy(transaction.stored(), transaction.isValidated());
         SnapshotRows.preserve(transaction, policy);
         List<DataDeletion> deletions = transaction.unneeded;
         for (int i = 0; i < deletions.size(); i++) {
             DataDeletion deletion = deletions.get(i);
             if (deletion.getPath().isEmpty()) continue;
-            List<Long> pins = SnapshotRows.pins(transaction, policy, deletion);
+            Set<Long> pins = policy.snapshots().isEmpty()
+                    ? Set.of()
+                    : transaction.shared().pinsOf(deletion, policy);
             boolean isHeld = !pins.isEmpty()
                     || policy.state().getRestoresCount() > 0
                     || (!deletion.getStaged() && policy.windowNanos(EntryPath.parseStored(deletion.getPath())) > 0);
             DataDeletion.Builder decided = deletion.toBuilder();
             deletions.set(i, (isHeld ? decided.addAllSnapshots(pins) : decided.clearPath()).build());
         }
+        return transaction.hasSharedRows() && transaction.shared().flush(policy);
+    }
+
+    /** See {@link ChangeLog#removeGarbage}. */
+    boolean removeGarbage(ChangeLog log, List<EntryPath> rows) throws IOException {
+        try {
+            // A holder may be waiting for a rename, whose events need the lock too.
+            if (!pinLock.writeLock().tryLock(PIN_LOCK_MILLIS, TimeUnit.MILLISECONDS)) return false;
+        } catch (InterruptedException e) {
+            throw Interrupts.asIoException("interrupted while removing the rows of deleted snapshots");
+        }
+        try {
+            log.settle();
+            StoreTransaction transaction = log.begin();
+            RetentionPolicy policy = log.retention();
+            for (EntryPath path : rows) {
+                Optional<Entry> row = transaction.stored().find(path);
+                if (row.isPresent() && SharedRows.isGarbage(row.get(), policy)) transaction.deleteRow(path);
+            }
+            log.commit(transaction);
+            return true;
+        } catch (ConflictException e) {
+            return false;
+        } finally {
+            pinLock.writeLock().unlock();
+        }
     }
 
     /** Called after a commit, whatever its outcome. */
-    void ended(StoreTransaction transaction) {
+    private void ended(StoreTransaction transaction) {
         for (StoreChange change : transaction.changes) {
             if (change instanceof StoreChange.PutValue put && put.key().equals(RetentionPolicy.KEY))
                 writes.incrementAndGet();

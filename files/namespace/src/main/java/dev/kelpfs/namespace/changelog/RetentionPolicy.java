@@ -162,6 +162,11 @@ public final class RetentionPolicy {
         return held.getSnapshotsList().stream().filter(snapshotIds::contains).toList();
     }
 
+    /** Returns whether a snapshot has been deleted. One that is newer than this policy has not. */
+    boolean isDeleted(long snapshot) {
+        return snapshot < nextId() && !snapshotIds.contains(snapshot);
+    }
+
     /** Returns the highest number of snapshots that cover any one path. */
     int maxCoveringSnapshots() {
         return maxCoveringSnapshots;

@@ -2,20 +2,19 @@ package dev.kelpfs.namespace.changelog;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.Hashes;
-import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.namespace.store.EntryReader;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.EventNotification;
-import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
-import dev.kelpfs.wire.kelp.DataDeletion;
 import dev.kelpfs.wire.kelp.DirectorySnapshot;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The rows in which one snapshot preserves what has changed since it was created. They are written in the transaction
@@ -25,8 +24,9 @@ import java.util.Optional;
  * /.kelp-snapshots/ID/HASH         a directory with changes; the content is its path
  * /.kelp-snapshots/ID/HASH/NAME    the content is the serialized Entry, or empty if there was none
  * /.kelp-snapshots/ID/links/HASH   the content is the shared state of a hard link
- * /.kelp-snapshots/ID/pins/FID     a chunk that a preserved entry references
  * </pre>
+ *
+ * <p>Instead of its content, a row may have the name of one of the {@link SharedRows}.
  *
  * <p>Source: docs/design/undelete.md, Snapshots.
  */
@@ -35,7 +35,13 @@ public record SnapshotRows(long id) {
     public static final EntryPath ROOT = EntryPath.parse("/.kelp-snapshots");
 
     private static final String LINKS = "links";
-    private static final String PINS = "pins";
+
+    /** The extended attribute of a row that names the shared row with its content. */
+    private static final String SHARED = "shared";
+
+    /** A larger entry is stored once for all snapshots that need it. */
+    private static final int MAX_COPIED_BYTES = 1024;
+
     private static final int HASH_BYTES = 20;
 
     /** Returns the directory that lists the snapshot's directories of rows. */
@@ -43,9 +49,9 @@ public record SnapshotRows(long id) {
         return ROOT.child(Long.toString(id));
     }
 
-    /** Returns the directories of rows that the index does not list. */
-    public List<EntryPath> unlisted() {
-        return List.of(index().child(LINKS), index().child(PINS));
+    /** Returns the directory of the rows for hard links, which the index does not list. */
+    public EntryPath links() {
+        return index().child(LINKS);
     }
 
     /** Returns the directory of the rows for a directory's entries. */
@@ -55,12 +61,41 @@ public record SnapshotRows(long id) {
 
     /** Returns the row of a hard link's shared state. */
     public EntryPath link(ByteString linkId) {
-        return index().child(LINKS).child(hash(linkId));
+        return links().child(hash(linkId));
     }
 
     /** Returns the entry that a row preserves, or empty if the path did not exist. */
-    public static Optional<Entry> entry(Entry row) throws IOException {
-        return row.getContent().isEmpty() ? Optional.empty() : Optional.of(Entry.parseFrom(row.getContent()));
+    public static Optional<Entry> entry(Entry row, EntryReader store) throws IOException {
+        ByteString content = row.getContent();
+        if (row.containsExtended(SHARED)) {
+            EntryPath shared =
+                    SharedRows.ENTRIES.child(row.getExtendedOrThrow(SHARED).toStringUtf8());
+            content = store.find(shared)
+                    .orElseThrow(() -> new IOException("the snapshot was deleted while it was read"))
+                    .getContent();
+        }
+        return content.isEmpty() ? Optional.empty() : Optional.of(Entry.parseFrom(content));
+    }
+
+    /** Stores the entry that a path has in this snapshot, or that it has none. Does not pin its chunks. */
+    public void put(StoreTransaction transaction, EntryPath path, Optional<Entry> entry) throws IOException {
+        EntryPath row = rowOf(path);
+        transaction.putRow(
+                row,
+                row(row, entry.map(Entry::toByteString).orElse(ByteString.EMPTY))
+                        .build());
+        addToIndex(transaction, path.parent());
+    }
+
+    private EntryPath rowOf(EntryPath path) {
+        return of(path.parent()).child(path.name());
+    }
+
+    private void addToIndex(StoreTransaction transaction, EntryPath directory) throws IOException {
+        EntryPath row = of(directory);
+        if (transaction.entries().find(row).isEmpty())
+            transaction.putRow(
+                    row, row(row, ByteString.copyFromUtf8(directory.toString())).build());
     }
 
     /** Adds the rows for everything that a transaction is the first to change. */
@@ -96,19 +131,18 @@ public record SnapshotRows(long id) {
 
     private static void preserve(StoreTransaction transaction, RetentionPolicy policy, EntryPath path, OldEntry old)
             throws IOException {
+        Map<Long, EntryPath> missing = new TreeMap<>();
         for (EntryPath root = path; !root.isRoot(); root = root.parent()) {
             for (DirectorySnapshot snapshot : policy.snapshotsOf(root).reversed()) {
                 SnapshotRows rows = new SnapshotRows(snapshot.getId());
-                EntryPath directory = rows.of(path.parent());
+                EntryPath row = rows.rowOf(path);
                 // If a snapshot has the row, so have all older ones.
-                if (!rows.addOnce(transaction, directory.child(path.name()), old)) break;
-                if (transaction.entries().find(directory).isEmpty())
-                    put(
-                            transaction,
-                            directory,
-                            ByteString.copyFromUtf8(path.parent().toString()));
+                if (transaction.entries().find(row).isPresent()) break;
+                missing.put(rows.id, row);
+                rows.addToIndex(transaction, path.parent());
             }
         }
+        if (!missing.isEmpty()) putAll(transaction, missing, old.read());
     }
 
     /** The other paths of a hard-linked file are unknown, so every snapshot preserves it. */
@@ -117,62 +151,34 @@ public record SnapshotRows(long id) {
         if (entry.getHardLinkId().isEmpty()) return;
         Optional<ByteString> shared = transaction.stored().value(entry.getHardLinkId());
         Optional<Entry> old = shared.isEmpty() ? Optional.empty() : Optional.of(Entry.parseFrom(shared.get()));
+        Map<Long, EntryPath> missing = new TreeMap<>();
         for (DirectorySnapshot snapshot : policy.state().getSnapshotsList()) {
-            SnapshotRows rows = new SnapshotRows(snapshot.getId());
-            rows.addOnce(transaction, rows.link(entry.getHardLinkId()), () -> old);
+            EntryPath row = new SnapshotRows(snapshot.getId()).link(entry.getHardLinkId());
+            if (transaction.entries().find(row).isEmpty()) missing.put(snapshot.getId(), row);
         }
+        putAll(transaction, missing, old);
     }
 
-    private boolean addOnce(StoreTransaction transaction, EntryPath row, OldEntry old) throws IOException {
-        if (transaction.entries().find(row).isPresent()) return false;
-        Optional<Entry> entry = old.read();
-        put(transaction, row, entry.map(Entry::toByteString).orElse(ByteString.EMPTY));
-        if (entry.isPresent()) pin(transaction, entry.get().getChunksList());
-        return true;
-    }
-
-    /** Returns the snapshots that reference any of the data in a deletion. */
-    static List<Long> pins(StoreTransaction transaction, RetentionPolicy policy, DataDeletion deletion)
-            throws IOException {
-        List<Long> pins = new ArrayList<>();
-        for (DirectorySnapshot snapshot : policy.state().getSnapshotsList()) {
-            SnapshotRows rows = new SnapshotRows(snapshot.getId());
-            if (!rows.pinsAny(transaction, deletion.getChunksList())) continue;
-            pins.add(snapshot.getId());
-            // The data may have moved into or out of a manifest, and live on under another id.
-            rows.pin(transaction, deletion.getKeptList());
+    /** Preserves one entry in the given row of each snapshot. */
+    private static void putAll(StoreTransaction transaction, Map<Long, EntryPath> rows, Optional<Entry> entry) {
+        ByteString content = entry.map(Entry::toByteString).orElse(ByteString.EMPTY);
+        Map<String, ByteString> reference = Map.of();
+        if (rows.size() > 1 && content.size() > MAX_COPIED_BYTES) {
+            reference = Map.of(
+                    SHARED, ByteString.copyFromUtf8(transaction.shared().share(List.copyOf(rows.keySet()), content)));
+            content = ByteString.EMPTY;
         }
-        return pins;
+        for (EntryPath row : rows.values())
+            transaction.putRow(row, row(row, content).putAllExtended(reference).build());
+        if (entry.isPresent())
+            transaction.shared().pin(rows.keySet(), entry.get().getChunksList());
     }
 
-    private boolean pinsAny(StoreTransaction transaction, List<FileChunk> chunks) throws IOException {
-        for (EntryPath row : pinRows(chunks)) {
-            if (transaction.entries().find(row).isPresent()) return true;
-        }
-        return false;
-    }
-
-    /** Makes the snapshot keep chunks once their entry drops them. */
-    public void pin(StoreTransaction transaction, List<FileChunk> chunks) {
-        pinRows(chunks).forEach(row -> put(transaction, row, ByteString.EMPTY));
-    }
-
-    private List<EntryPath> pinRows(List<FileChunk> chunks) {
-        EntryPath directory = index().child(PINS);
-        return chunks.stream()
-                .flatMap(chunk -> ChunkIds.of(chunk).stream())
-                .map(chunk -> directory.child(chunk.toString()))
-                .toList();
-    }
-
-    private static void put(StoreTransaction transaction, EntryPath row, ByteString content) {
-        transaction.putRow(
-                row,
-                Entry.newBuilder()
-                        .setName(row.name())
-                        .setAttributes(FuseAttributes.newBuilder().setFileSize(content.size()))
-                        .setContent(content)
-                        .build());
+    static Entry.Builder row(EntryPath path, ByteString content) {
+        return Entry.newBuilder()
+                .setName(path.name())
+                .setAttributes(FuseAttributes.newBuilder().setFileSize(content.size()))
+                .setContent(content);
     }
 
     static String hash(ByteString bytes) {

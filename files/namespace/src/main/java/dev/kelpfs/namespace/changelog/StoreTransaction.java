@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An atomic group of entry changes, with their events and the data to delete afterwards. Built by a single thread, then
@@ -31,8 +32,10 @@ public final class StoreTransaction {
     private boolean durable;
     private int rows;
 
-    /** How many rows one snapshot may need for the events so far. */
-    long preservable;
+    /** How many chunks the events so far may make snapshots pin. */
+    long pinnable;
+
+    private @Nullable SharedRows shared;
 
     final List<StoreChange> changes = new ArrayList<>();
     final List<SubscribeMetadataResponse.Builder> events = new ArrayList<>();
@@ -132,6 +135,16 @@ public final class StoreTransaction {
     private void put(EntryPath path, Entry entry) {
         changes.add(new StoreChange.Put(path, entry));
         pending.set(path, Optional.of(entry));
+    }
+
+    /** Returns this transaction's changes to the rows that snapshots share. */
+    public SharedRows shared() {
+        if (shared == null) shared = new SharedRows(this);
+        return shared;
+    }
+
+    boolean hasSharedRows() {
+        return shared != null;
     }
 
     /** Writes a hidden row. It precedes the other changes, because a move must be the last. */
@@ -271,7 +284,7 @@ public final class StoreTransaction {
      */
     private void announce(EntryPath path, Origin origin, EventNotification.Builder event) {
         if (path.isBelow(EVENT_FILES) || path.equals(EVENT_FILES)) return;
-        preservable += 1 + event.getOldEntry().getChunksCount();
+        pinnable += event.getOldEntry().getChunksCount();
         event.addAllSignatures(origin.signatures()).setIsFromOtherCluster(origin.fromOtherCluster());
         events.add(SubscribeMetadataResponse.newBuilder()
                 .setDirectory(path.parent().toString())

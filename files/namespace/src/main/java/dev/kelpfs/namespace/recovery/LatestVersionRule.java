@@ -15,7 +15,9 @@ public interface LatestVersionRule {
      * @param entries the restore's transaction, which has written the version
      * @param versions the versions directory, which may not exist
      * @param restored the version, which is in that directory or, as the null version, beside it
+     * @param isUndelete false if the state at a time or in a snapshot is restored
      */
-    Optional<Entry> afterRestore(EntryReader entries, EntryPath bucket, EntryPath versions, EntryPath restored)
+    Optional<Entry> afterRestore(
+            EntryReader entries, EntryPath bucket, EntryPath versions, EntryPath restored, boolean isUndelete)
             throws IOException;
 }

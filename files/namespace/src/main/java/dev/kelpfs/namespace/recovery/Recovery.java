@@ -1,6 +1,7 @@
 package dev.kelpfs.namespace.recovery;
 
 import com.google.protobuf.TextFormat;
+import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryPath;
@@ -24,9 +25,11 @@ import dev.kelpfs.wire.kelp.RetentionState;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,6 +75,10 @@ public final class Recovery {
 
     public Snapshots snapshots() {
         return snapshots;
+    }
+
+    public SnapshotTransfer transfer() {
+        return new SnapshotTransfer(metadata, snapshots);
     }
 
     /** Returns the settings, the snapshots and the held bytes of each bucket. */
@@ -127,6 +134,13 @@ public final class Recovery {
                 throw RecoveryStore.invalid("at most " + MAX_RULES + " paths can have a window of their own");
             if (request.hasStrict()) next.setStrict(request.getStrict());
             if (request.hasReservePercent()) next.setReservePercent(request.getReservePercent());
+            if (request.hasSnapshotReaders()) {
+                if (policy.snapshotsOf(EntryPath.parse(path)).isEmpty())
+                    throw RecoveryStore.invalid(path + " has no snapshots");
+                for (DirectorySnapshot.Builder snapshot : next.getSnapshotsBuilderList()) {
+                    if (snapshot.getPath().equals(path)) snapshot.setReaders(request.getSnapshotReaders());
+                }
+            }
             return policy.replace(changes.steps(), next);
         });
         LOG.info(
@@ -188,6 +202,29 @@ public final class Recovery {
     public long evictBucket(String name) throws NamespaceException, IOException {
         EntryPath bucket = metadata.buckets().directory().child(name);
         return sweeper.evict(held -> EntryPath.parseStored(held.getPath()).isWithin(bucket), Long.MAX_VALUE);
+    }
+
+    /**
+     * Like {@link #evict}, for all data of one volume that has nothing else, so that the volume can be deleted.
+     *
+     * @param liveChunks the candidates, with the number of their chunks that are not deleted
+     * @return the volume whose held data is oldest, or empty if none qualifies
+     */
+    public Optional<VolumeId> evictVolume(Map<VolumeId, Long> liveChunks) throws NamespaceException, IOException {
+        RetentionPolicy policy = metadata.policy();
+        Map<VolumeId, Long> remaining = new HashMap<>(liveChunks);
+        List<VolumeId> emptied = new ArrayList<>();
+        HeldJournal.read(metadata.store(), Journal.HELD, 0, (number, held) -> {
+            if (!policy.pins(held).isEmpty() || policy.isLeased(number)) return true;
+            for (FileId chunk : RestorePlan.ids(data.expand(held.getChunksList()))) {
+                Long left = remaining.computeIfPresent(chunk.volume(), (_, count) -> count - 1);
+                if (left != null && left == 0) emptied.add(chunk.volume());
+            }
+            return emptied.isEmpty();
+        });
+        return !emptied.isEmpty() && evict(Set.of(emptied.getFirst()), Long.MAX_VALUE) > 0
+                ? Optional.of(emptied.getFirst())
+                : Optional.empty();
     }
 
     /** Returns whether a bucket exists. */

@@ -10,7 +10,6 @@ import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.RecoveryChanges;
 import dev.kelpfs.namespace.changelog.HeldJournal;
-import dev.kelpfs.namespace.changelog.SnapshotRows;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.kelp.DataDeletion;
@@ -181,7 +180,8 @@ final class RestoreBatch {
         EntryPath bucket = metadata.buckets()
                 .directory()
                 .child(metadata.buckets().of(restored).orElseThrow());
-        Optional<Entry> changed = versionRule.afterRestore(changes.steps().entries(), bucket, versions.get(), restored);
+        Optional<Entry> changed = versionRule.afterRestore(
+                changes.steps().entries(), bucket, versions.get(), restored, scope.isUndelete());
         if (changed.isPresent()) changes.reinstate(versions.get(), changed.get());
     }
 
@@ -232,9 +232,9 @@ final class RestoreBatch {
                     .collect(Collectors.partitioningBy(chunk ->
                             ChunkIds.of(chunk).filter(each.getValue()::contains).isPresent()));
             held.replace(each.getKey(), record, byTaken.getOrDefault(false, List.of()));
-            // A snapshot may reference these chunks through a manifest, and have pinned only that.
-            for (long snapshot : metadata.log().retention(changes.steps()).pins(record))
-                new SnapshotRows(snapshot).pin(changes.steps(), byTaken.getOrDefault(true, List.of()));
+            changes.steps()
+                    .shared()
+                    .pin(metadata.log().retention(changes.steps()).pins(record), byTaken.getOrDefault(true, List.of()));
         }
         return true;
     }

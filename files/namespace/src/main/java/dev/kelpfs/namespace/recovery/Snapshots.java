@@ -10,6 +10,7 @@ import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.RecoveryChanges;
 import dev.kelpfs.namespace.changelog.RetentionPolicy;
+import dev.kelpfs.namespace.changelog.SharedRows;
 import dev.kelpfs.namespace.changelog.SnapshotRows;
 import dev.kelpfs.namespace.changelog.StoreTransaction;
 import dev.kelpfs.namespace.store.EntryStore;
@@ -56,11 +57,20 @@ public final class Snapshots {
 
     /** Creates a snapshot with every change that was acknowledged before this call. */
     public DirectorySnapshot create(EntryPath directory, String name) throws NamespaceException, IOException {
-        return create(directory, name, false);
+        return create(named(directory, name).build());
     }
 
-    private DirectorySnapshot create(EntryPath directory, String name, boolean isScheduled)
-            throws NamespaceException, IOException {
+    private DirectorySnapshot.Builder named(EntryPath directory, String name) {
+        return DirectorySnapshot.newBuilder()
+                .setPath(directory.toString())
+                .setName(name)
+                .setCreatedEpochSeconds(metadata.clock().instant().getEpochSecond());
+    }
+
+    /** Creates a snapshot with the given properties, except for its id and its position in the change log. */
+    DirectorySnapshot create(DirectorySnapshot properties) throws NamespaceException, IOException {
+        EntryPath directory = EntryPath.parse(properties.getPath());
+        String name = properties.getName();
         if (!NAME.matcher(name).matches() || name.endsWith(".versions"))
             throw RecoveryStore.invalid(
                     "a snapshot name has 1 to 64 letters, digits, dots, hyphens and underscores, got \"" + name + "\"");
@@ -72,13 +82,11 @@ public final class Snapshots {
                     || policy.state().getSnapshotsCount() >= MAX_TOTAL)
                 throw RecoveryStore.invalid("the limits are " + MAX_PER_DIRECTORY + " snapshots per directory and "
                         + MAX_TOTAL + " in total");
-            DirectorySnapshot snapshot = DirectorySnapshot.newBuilder()
+            List<DirectorySnapshot> older = policy.snapshotsOf(directory);
+            DirectorySnapshot snapshot = properties.toBuilder()
+                    .setReaders((older.isEmpty() ? properties : older.getLast()).getReaders())
                     .setId(policy.nextId())
-                    .setPath(directory.toString())
-                    .setName(name)
                     .setAfterNanos(metadata.log().latestNanos())
-                    .setCreatedEpochSeconds(metadata.clock().instant().getEpochSecond())
-                    .setScheduled(isScheduled)
                     .build();
             policy.replace(changes.steps(), policy.state().toBuilder().addSnapshots(snapshot));
             return snapshot;
@@ -216,8 +224,11 @@ public final class Snapshots {
 
     /** Follows the schedules, and removes the rows of deleted snapshots. */
     void maintain() throws NamespaceException, IOException {
-        RetentionState state = metadata.log().retention().state();
-        for (long id : state.getDeletedSnapshotsList()) removeRows(new SnapshotRows(id));
+        RetentionPolicy policy = metadata.log().retention();
+        RetentionState state = policy.state();
+        if (state.getDeletedSnapshotsCount() > 0 && removeSharedRows(policy)) {
+            for (long id : state.getDeletedSnapshotsList()) removeRows(new SnapshotRows(id));
+        }
         NamespaceException failure = null;
         for (SnapshotSchedule schedule : state.getSchedulesList()) {
             try {
@@ -240,9 +251,26 @@ public final class Snapshots {
         long now = metadata.clock().instant().getEpochSecond();
         long due = now - now % schedule.getIntervalSeconds();
         if (!existing.isEmpty() && existing.getLast().getCreatedEpochSeconds() >= due) return;
-        create(directory, SCHEDULED_NAME.format(Instant.ofEpochSecond(now)), true);
+        create(named(directory, SCHEDULED_NAME.format(Instant.ofEpochSecond(now)))
+                .setScheduled(true)
+                .build());
         if (existing.size() == schedule.getKeep())
             delete(directory, existing.getFirst().getName());
+    }
+
+    /** Returns false if some rows must wait for the next call. */
+    private boolean removeSharedRows(RetentionPolicy policy) throws IOException {
+        List<EntryPath> batch = new ArrayList<>();
+        boolean[] isComplete = {true};
+        for (EntryPath directory : SharedRows.DIRECTORIES) {
+            visitRows(metadata.store(), directory, row -> {
+                if (SharedRows.isGarbage(row, policy)) batch.add(directory.child(row.getName()));
+                if (batch.size() < PAGE_ROWS) return;
+                isComplete[0] &= metadata.log().removeGarbage(batch);
+                batch.clear();
+            });
+        }
+        return (batch.isEmpty() || metadata.log().removeGarbage(batch)) && isComplete[0];
     }
 
     private void removeRows(SnapshotRows rows) throws NamespaceException, IOException {
@@ -258,7 +286,7 @@ public final class Snapshots {
                 metadata.store(),
                 rows.index(),
                 listed -> directories.visit(rows.index().child(listed.getName())));
-        for (EntryPath directory : rows.unlisted()) directories.visit(directory);
+        directories.visit(rows.links());
         batch.add(rows.index());
         remove(batch);
         metadata.change((changes, policy, _) -> policy.replace(

@@ -105,7 +105,8 @@ final class RecoveryFixture implements AutoCloseable {
                 replica.connect(this);
             }
             namespace = Namespace.open(store, log, () -> now, buckets, () -> PathRules.NONE);
-            recovery = new Recovery(store, log, namespace, buckets, data, (_, _, _, _) -> Optional.empty(), () -> now);
+            recovery =
+                    new Recovery(store, log, namespace, buckets, data, (_, _, _, _, _) -> Optional.empty(), () -> now);
         }
 
         @Override
@@ -136,7 +137,7 @@ final class RecoveryFixture implements AutoCloseable {
 
         @Override
         public int maxCommandBytes() {
-            return Integer.MAX_VALUE;
+            return 8 << 20;
         }
     }
 

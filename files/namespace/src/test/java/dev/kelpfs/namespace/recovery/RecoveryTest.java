@@ -16,6 +16,7 @@ import dev.kelpfs.namespace.WriteOptions;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.HeldJournal;
 import dev.kelpfs.namespace.changelog.Origin;
+import dev.kelpfs.namespace.changelog.SharedRows;
 import dev.kelpfs.namespace.changelog.SnapshotRows;
 import dev.kelpfs.namespace.store.Journal;
 import dev.kelpfs.namespace.store.MemoryStore;
@@ -34,6 +35,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -315,11 +317,8 @@ class RecoveryTest {
         fixture.sweep(other);
         assertThat(fixture.data.chunks).isEmpty();
         SnapshotRows rows = new SnapshotRows(id);
-        for (EntryPath directory : List.of(
-                rows.index(),
-                rows.of(DATA),
-                rows.unlisted().getFirst(),
-                rows.unlisted().getLast()))
+        for (EntryPath directory :
+                List.of(rows.index(), rows.of(DATA), rows.links(), SharedRows.DIRECTORIES.getFirst()))
             other.store.list(directory, NameRange.ALL, row -> fail("left behind: " + row));
     }
 
@@ -365,6 +364,28 @@ class RecoveryTest {
     }
 
     @Test
+    void snapshotGrantsNoAccessThatTheLiveFileDenies() throws Exception {
+        for (String name : List.of("chmod", "chown", "deleted")) fixture.write("/data/" + name, "a");
+        recovery.snapshots().create(DATA, "s");
+        Entry.Builder file = RecoveryFixture.file(List.of()).toBuilder();
+        file.getAttributesBuilder().setFileMode(0600);
+        namespace.create(DATA.child("chmod"), file.build(), WriteOptions.DEFAULT);
+        fixture.delete("/data/chown");
+        file.getAttributesBuilder().setUid(7).setFileMode(0640);
+        namespace.create(DATA.child("chown"), file.build(), WriteOptions.DEFAULT);
+        fixture.delete("/data/deleted");
+
+        EntryPath shown = EntryPath.parse("/data/.snapshot/s");
+        Map<String, Integer> modes = new HashMap<>();
+        namespace.list(shown, NameRange.ALL, entry -> {
+            modes.put(entry.getName(), entry.getAttributes().getFileMode());
+            assertThat(namespace.find(shown.child(entry.getName()))).contains(entry);
+            return true;
+        });
+        assertThat(modes).isEqualTo(Map.of("chmod", 0600, "chown", 0240, "deleted", 0644));
+    }
+
+    @Test
     void realSnapshotDirectoryIsNeverHidden() throws Exception {
         fixture.write("/data/.snapshot/s/one", "a");
         assertThatThrownBy(() -> recovery.snapshots().create(DATA, "s")).hasMessageContaining("would hide");
@@ -384,6 +405,32 @@ class RecoveryTest {
                 RestoreRequest.newBuilder().setPath("/data").setSnapshot("s0").setRemoveNewer(true));
         assertThat(fixture.files("/data")).isEqualTo(files);
         assertThat(fixture.maxWrite).isLessThan(20_000);
+    }
+
+    @Test
+    void largeFileUnderManySnapshotsIsPreservedOnce() throws Exception {
+        String content = "x".repeat(9000);
+        fixture.write("/data/large", content);
+        for (int i = 0; i < 100; i++) recovery.snapshots().create(DATA, "s" + i);
+        fixture.maxWrite = 0;
+        namespace.rename(DATA.child("large"), DATA.child("moved"), Origin.LOCAL);
+        assertThat(fixture.maxWrite).isLessThan(content.length() + 1000);
+        fixture.maxWrite = 0;
+        fixture.delete("/data/moved");
+        assertThat(fixture.maxWrite).isLessThan(10);
+
+        for (int i = 0; i < 100; i++) {
+            if (i != 50) recovery.snapshots().delete(DATA, "s" + i);
+        }
+        recovery.purge(DATA);
+        fixture.sweep(other);
+        assertThat(fixture.files("/data/.snapshot/s50")).isEqualTo(Map.of("/large", content));
+
+        recovery.snapshots().delete(DATA, "s50");
+        fixture.sweep(other);
+        assertThat(fixture.data.chunks).isEmpty();
+        for (EntryPath directory : SharedRows.DIRECTORIES)
+            other.store.list(directory, NameRange.ALL, row -> fail("left behind: " + row.getName()));
     }
 
     @Test

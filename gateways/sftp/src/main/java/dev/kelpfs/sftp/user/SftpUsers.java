@@ -116,7 +116,7 @@ public final class SftpUsers {
                 user.uid(),
                 user.gid(),
                 () -> file.find(user.name())
-                        .map(now -> now.user().permissions())
+                        .<FilePermissions>map(now -> now.permissions().withLivePaths(access::live))
                         .orElse(REVOKED));
     }
 

@@ -2,7 +2,6 @@ package dev.kelpfs.sftp.user;
 
 import dev.kelpfs.core.json.JsonTree;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.nio.FilePermissions;
 import dev.kelpfs.nio.FileUser;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,7 +28,7 @@ public final class UsersFile {
      * @param password the plaintext password or a bcrypt hash; empty if the user has none
      * @param keys lines in {@code authorized_keys} format
      */
-    public record Account(FileUser user, String password, List<String> keys) {}
+    public record Account(FileUser user, PathPermissions permissions, String password, List<String> keys) {}
 
     private UsersFile(Map<String, Account> accounts) {
         this.accounts = Map.copyOf(accounts);
@@ -64,7 +63,7 @@ public final class UsersFile {
             Map<String, List<String>> permissions = new LinkedHashMap<>();
             user.path("Permissions").forEachEntry((path, names) -> permissions.put(path, texts(names)));
             String home = text(user, "HomeDir");
-            FilePermissions parsed = PathPermissions.parse(permissions);
+            PathPermissions parsed = PathPermissions.parse(permissions);
             return new Account(
                     new FileUser(
                             name,
@@ -72,6 +71,7 @@ public final class UsersFile {
                             (int) user.path("Uid").longValue(0),
                             (int) user.path("Gid").longValue(0),
                             () -> parsed),
+                    parsed,
                     text(user, "Password"),
                     texts(user.path("PublicKeys")));
         } catch (IllegalArgumentException e) {

@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.SnapshotPaths;
 import dev.kelpfs.nio.FilePermissions;
 import dev.kelpfs.nio.FilePermissions.Use;
 import dev.kelpfs.nio.FileUser;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class UsersFileTest {
@@ -30,6 +35,29 @@ class UsersFileTest {
         assertThat(allows(user, Use.SEE, "/data"))
                 .as("ancestor of the home directory")
                 .isTrue();
+    }
+
+    @Test
+    void snapshotNeedsItsPermissionAndThatOfTheLivePath() {
+        EntryPath snapshots = EntryPath.parse("/d/.snapshot");
+        FilePermissions user = PathPermissions.parse(Map.of(
+                        "/d",
+                        List.of("read"),
+                        "/d/both",
+                        List.of("read", "snapshot"),
+                        "/d/unreadable",
+                        List.of("list", "snapshot")))
+                .withLivePaths(path -> Optional.of(path)
+                        .filter(each -> each.isWithin(snapshots))
+                        .map(each -> SnapshotPaths.live(each, snapshots)));
+
+        assertThat(Stream.of(
+                                "/d/.snapshot/s/x",
+                                "/d/.snapshot/s/both/x",
+                                "/d/.snapshot/s/unreadable/x",
+                                "/d/real/.snapshot/s/x")
+                        .filter(path -> user.allow(Use.READ, EntryPath.parse(path))))
+                .containsExactly("/d/.snapshot/s/both/x", "/d/real/.snapshot/s/x");
     }
 
     @Test

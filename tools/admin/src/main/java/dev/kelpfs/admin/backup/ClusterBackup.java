@@ -5,6 +5,7 @@ import dev.kelpfs.admin.ProgressMeter;
 import dev.kelpfs.admin.Reporter;
 import dev.kelpfs.admin.backup.SavedMetadata.Revision;
 import dev.kelpfs.admin.backup.SavedMetadata.Summary;
+import dev.kelpfs.admin.files.RecoveryClient;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.repair.cluster.ClusterView;
@@ -12,6 +13,7 @@ import dev.kelpfs.repair.cluster.VolumeReplica;
 import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.storage.files.VolumeName;
 import dev.kelpfs.volume.ec.ShardBackup;
+import dev.kelpfs.wire.kelp.RetentionState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -31,6 +33,7 @@ public final class ClusterBackup {
 
     private final SavedCluster saved;
     private final FilerClient filer;
+    private final RecoveryClient recovery;
     private final MasterRpc masters;
     private final ShardBackup shards;
     private final Reporter reporter;
@@ -42,9 +45,15 @@ public final class ClusterBackup {
      * @param reporter receives a warning for everything that could not be saved
      */
     public ClusterBackup(
-            SavedCluster saved, FilerClient filer, MasterRpc masters, ShardBackup shards, Reporter reporter) {
+            SavedCluster saved,
+            FilerClient filer,
+            RecoveryClient recovery,
+            MasterRpc masters,
+            ShardBackup shards,
+            Reporter reporter) {
         this.saved = saved;
         this.filer = filer;
+        this.recovery = recovery;
         this.masters = masters;
         this.shards = shards;
         this.reporter = reporter;
@@ -60,8 +69,11 @@ public final class ClusterBackup {
     public Report run() throws IOException {
         String cluster = masters.clusterId();
         saved.claim(cluster);
+        RetentionState retention = recovery.statusIfSupported().getState();
         Summary entries = saveMetadata();
-        if (entries.volumes().isEmpty() && saved.metadata().hasFiles()) {
+        if (entries.volumes().isEmpty()
+                && retention.getSnapshotsCount() == 0
+                && saved.metadata().hasFiles()) {
             throw new IOException("the filer has no files with data, but the existing backup does;"
                     + " nothing was saved. If the filer lost its metadata, restore names.meta.gz with fs.meta.load"
                     + " in weed shell. If all files were deleted on purpose, use another directory");
@@ -93,10 +105,12 @@ public final class ClusterBackup {
             return new Report(entries.count(), copied, copiedBytes, false);
         }
         present.removeAll(failed);
+        Set<Long> referenced = new TreeSet<>(entries.volumes());
         boolean hasAllData = revise(present);
+        hasAllData &= saveSnapshots(retention, referenced);
         saved.complete();
         // Skip cleanup for SeaweedFS masters, which cannot distinguish volumes on offline servers from deleted volumes.
-        if (!cluster.isEmpty()) deleteUnneeded(entries.volumes());
+        if (!cluster.isEmpty()) deleteUnneeded(referenced);
         return new Report(
                 entries.count(), copied, copiedBytes, failed.isEmpty() && unavailable.isEmpty() && hasAllData);
     }
@@ -117,6 +131,25 @@ public final class ClusterBackup {
         } catch (IOException e) {
             reporter.warning("keeping backups of deleted volumes until the next run: " + e.getMessage());
         }
+    }
+
+    /**
+     * Saves the snapshots, and returns whether the backup has all their data.
+     *
+     * @param referenced receives their volumes
+     */
+    private boolean saveSnapshots(RetentionState retention, Set<Long> referenced) throws IOException {
+        SavedSnapshots snapshots = saved.stagedSnapshots();
+        snapshots.save(retention, recovery, filer, saved.metadata());
+        boolean[] hasAllData = {true};
+        snapshots.read((snapshot, preserved) -> {
+            SavedMetadata.addVolumes(filer, preserved.getEntry(), referenced);
+            if (saved.hasAll(preserved.getEntry().getChunksList())) return;
+            reporter.warning(
+                    "data for " + SavedSnapshots.describe(snapshot, preserved) + " is missing from the backup");
+            hasAllData[0] = false;
+        });
+        return hasAllData[0];
     }
 
     private Summary saveMetadata() throws IOException {

@@ -6,6 +6,7 @@ import dev.kelpfs.admin.ProgressMeter;
 import dev.kelpfs.admin.Reporter;
 import dev.kelpfs.admin.backup.VolumeUpload.TargetDisk;
 import dev.kelpfs.admin.files.EntryWalk;
+import dev.kelpfs.admin.files.RecoveryClient;
 import dev.kelpfs.chunks.ChunkManifests;
 import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.Polling;
@@ -45,6 +46,7 @@ public final class ClusterRestore {
 
     private final SavedCluster saved;
     private final FilerClient filer;
+    private final RecoveryClient recovery;
     private final MasterRpc masters;
     private final VolumeUpload upload;
     private final Ticker ticker;
@@ -54,9 +56,15 @@ public final class ClusterRestore {
     private long lost;
 
     public ClusterRestore(
-            SavedCluster saved, FilerClient filer, MasterRpc masters, StoreEnvironment environment, Reporter reporter) {
+            SavedCluster saved,
+            FilerClient filer,
+            RecoveryClient recovery,
+            MasterRpc masters,
+            StoreEnvironment environment,
+            Reporter reporter) {
         this.saved = saved;
         this.filer = filer;
+        this.recovery = recovery;
         this.masters = masters;
         this.upload = new VolumeUpload(environment.disk(), masters.servers().channels());
         this.ticker = environment.ticker();
@@ -86,7 +94,11 @@ public final class ClusterRestore {
         }
         saved.metadata().read(record -> {
             entryCount++;
-            if (!saved.hasAll(record.getEntry().getChunksList())) reportLost(record);
+            if (!saved.hasAll(record.getEntry().getChunksList())) reportLost(path(record));
+        });
+        saved.snapshots().read((snapshot, preserved) -> {
+            if (!saved.hasAll(preserved.getEntry().getChunksList()))
+                reportLost(SavedSnapshots.describe(snapshot, preserved));
         });
         if (lost > 0 && !skipsLost) {
             reporter.warning("the data of these " + lost
@@ -108,8 +120,9 @@ public final class ClusterRestore {
                 reporter.progress("restoring metadata", "entries").withTotal(entryCount, 0)) {
             createEntries(backup, checkpoint, skipsLost, progress);
         }
-        reporter.message("restored " + restored + " entries and " + volumes + " volumes"
-                + (lost > 0 ? ", skipped " + lost + " files without data" : ""));
+        int snapshots = new SnapshotRestore(saved, filer, recovery, this::reportLost).run();
+        reporter.message("restored " + restored + " entries" + (snapshots > 0 ? ", " + snapshots + " snapshots" : "")
+                + " and " + volumes + " volumes" + (lost > 0 ? ", skipped " + lost + " files without data" : ""));
         if (lost > 0 && !skipsLost) return false;
         saved.assign(masters.clusterId());
         RestoreProgress.clear(filer);
@@ -223,9 +236,9 @@ public final class ClusterRestore {
         }
     }
 
-    private void reportLost(FullEntry record) {
+    private void reportLost(String file) {
         lost++;
-        reporter.message("lost: " + path(record));
+        reporter.message("lost: " + file);
     }
 
     /**
@@ -255,7 +268,7 @@ public final class ClusterRestore {
             hasData = saved.hasAll(new ChunkManifests(filer.data().chunks(path)).resolve(chunks, 0, Long.MAX_VALUE));
         }
         if (!hasData) {
-            reportLost(record);
+            reportLost(path);
             return;
         }
         CreateEntryRequest.Builder request =

@@ -17,7 +17,7 @@ import java.util.HexFormat;
 
 /**
  * A cluster backup in a directory. {@code names.meta.gz} holds all filer entries in the format of {@code fs.meta.save},
- * {@code volumes} holds the volumes in the volume server's format, and {@code cluster} holds the cluster id. Metadata
+ * {@code volumes} holds the volumes in the volume server's format, {@code snapshots-*.gz} holds the {@link SavedSnapshots}, and {@code cluster} holds the cluster id. Metadata
  * is saved before volumes, so the volumes contain the data for every entry, except files that were deleted or replaced
  * in between.
  *
@@ -66,6 +66,16 @@ public final class SavedCluster implements AutoCloseable {
         return metadata;
     }
 
+    /** Returns the snapshots of the last complete backup. */
+    SavedSnapshots snapshots() throws IOException {
+        return new SavedSnapshots(disk, directory, metadata.digest());
+    }
+
+    /** Returns the snapshots that will belong to the staged metadata. */
+    SavedSnapshots stagedSnapshots() throws IOException {
+        return new SavedSnapshots(disk, directory, metadata.stagedDigest());
+    }
+
     /** Starts a backup. Must be called before any volume is modified. */
     public void begin() throws IOException {
         if (metadata.exists()) volumes.setSavepoint(savepoint());
@@ -76,6 +86,7 @@ public final class SavedCluster implements AutoCloseable {
     public void complete() throws IOException {
         metadata.complete();
         volumes.releaseSavepoint();
+        snapshots().deleteOthers();
     }
 
     /**

@@ -86,8 +86,17 @@ public final class SavedMetadata {
      */
     ByteString digest() throws IOException {
         requireExists();
-        ByteString end = SavedCluster.read(disk, committedFile(), Long.BYTES);
-        return end.concat(ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES).putLong(0, disk.size(committedFile()))));
+        return digest(committedFile());
+    }
+
+    /** Returns the fingerprint that the staged metadata will have. */
+    ByteString stagedDigest() throws IOException {
+        return digest(stagedFile());
+    }
+
+    private ByteString digest(Path file) throws IOException {
+        ByteString end = SavedCluster.read(disk, file, Long.BYTES);
+        return end.concat(ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES).putLong(0, disk.size(file))));
     }
 
     /**
@@ -174,7 +183,7 @@ public final class SavedMetadata {
     }
 
     /** Streams the staged entries, except those with excluded paths. */
-    private void readStaged(MetadataFile.Sink sink, Predicate<String> isExcluded) throws IOException {
+    void readStaged(MetadataFile.Sink sink, Predicate<String> isExcluded) throws IOException {
         MetadataFile.read(stagedFile(), record -> {
             if (!isExcluded.test(
                     EntryWalk.join(record.getDir(), record.getEntry().getName()))) sink.accept(record);
@@ -182,7 +191,7 @@ public final class SavedMetadata {
     }
 
     /** Adds the ids of the volumes that hold a file's data, including the chunks listed in its chunk manifests. */
-    private static void addVolumes(FilerClient filer, Entry entry, Set<Long> used) {
+    static void addVolumes(FilerClient filer, Entry entry, Set<Long> used) {
         ids(entry).forEach(id -> used.add(id.volume().value()));
         if (entry.getChunksList().stream().noneMatch(FileChunk::getIsChunkManifest)) return;
         try {

@@ -80,6 +80,11 @@ public final class MetadataFile {
         }
     }
 
+    /** Opens a file of a dump as a plain stream, for records of another format. */
+    public static InputStream open(Path file) throws IOException {
+        return new BufferedInputStream(decompressing(file, Files.newInputStream(file)));
+    }
+
     private static boolean isCompressed(Path file) {
         return file.toString().endsWith(".gz") || file.toString().endsWith(".gzip");
     }

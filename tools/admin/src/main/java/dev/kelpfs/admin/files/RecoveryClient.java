@@ -6,6 +6,7 @@ import dev.kelpfs.admin.ProgressMeter;
 import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.ServerRpc;
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.GetFilerConfigurationRequest;
@@ -13,6 +14,8 @@ import dev.kelpfs.wire.kelp.ConfigureRetentionRequest;
 import dev.kelpfs.wire.kelp.DirectorySnapshot;
 import dev.kelpfs.wire.kelp.HeldChunks;
 import dev.kelpfs.wire.kelp.ListHeldRequest;
+import dev.kelpfs.wire.kelp.PreservedEntries;
+import dev.kelpfs.wire.kelp.PreservedEntry;
 import dev.kelpfs.wire.kelp.PurgeRequest;
 import dev.kelpfs.wire.kelp.PurgeResponse;
 import dev.kelpfs.wire.kelp.RecoveryGrpc;
@@ -28,6 +31,7 @@ import dev.kelpfs.wire.kelp.RetentionState;
 import dev.kelpfs.wire.kelp.SnapshotDiffRequest;
 import dev.kelpfs.wire.kelp.SnapshotDifference;
 import dev.kelpfs.wire.kelp.SnapshotDifferences;
+import dev.kelpfs.wire.kelp.SnapshotImport;
 import dev.kelpfs.wire.kelp.SnapshotName;
 import dev.kelpfs.wire.kelp.SnapshotSchedule;
 import io.grpc.Context;
@@ -51,7 +55,8 @@ public final class RecoveryClient {
     /** How long a restore is followed while its filer is unreachable. */
     private static final Duration OUTAGE_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Admin admin;
+    private final ServerRpc servers;
+    private final Ticker ticker;
     private final ServerAddress filer;
 
     /** Receives items one by one. */
@@ -61,13 +66,32 @@ public final class RecoveryClient {
     }
 
     public RecoveryClient(Admin admin, ServerAddress filer) {
-        this.admin = admin;
+        this(admin.channels(), admin.ticker(), filer);
+    }
+
+    public RecoveryClient(RpcChannels channels, Ticker ticker, ServerAddress filer) {
+        this.servers = new ServerRpc(channels);
+        this.ticker = ticker;
         this.filer = filer;
     }
 
     /** Returns a client for the administrator's current filer. */
     public static RecoveryClient of(Admin admin) throws ServerCallException {
         return new RecoveryClient(admin, admin.filer().address());
+    }
+
+    /** Returns a client for the first of a group's filers that responds. */
+    public static RecoveryClient ofAny(RpcChannels channels, Ticker ticker, List<ServerAddress> filers)
+            throws ServerCallException {
+        for (int i = 0; ; i++) {
+            RecoveryClient client = new RecoveryClient(channels, ticker, filers.get(i));
+            try {
+                client.requireResponse("connection check");
+                return client;
+            } catch (ServerCallException e) {
+                if (i == filers.size() - 1) throw e;
+            }
+        }
     }
 
     /** Returns a warning if a filer has snapshots, which a copy of its entries does not include. */
@@ -159,16 +183,16 @@ public final class RecoveryClient {
     public RestoreJob await(RestoreJob started, ProgressMeter progress, Duration timeout)
             throws ServerCallException, InterruptedException {
         RestoreJob job = started;
-        long startNanos = admin.ticker().nanos();
+        long startNanos = ticker.nanos();
         long reachedNanos = startNanos;
         for (long shown = 0, shownBytes = 0; job.getPhase() != Phase.DONE && job.getPhase() != Phase.FAILED; ) {
-            if (admin.ticker().since(startNanos).compareTo(timeout) > 0) break;
-            admin.ticker().sleep(POLL_INTERVAL);
+            if (ticker.since(startNanos).compareTo(timeout) > 0) break;
+            ticker.sleep(POLL_INTERVAL);
             try {
                 job = restore(job.getId());
-                reachedNanos = admin.ticker().nanos();
+                reachedNanos = ticker.nanos();
             } catch (ServerCallException e) {
-                if (admin.ticker().nanos() - reachedNanos > OUTAGE_TIMEOUT.toNanos()) throw e;
+                if (ticker.nanos() - reachedNanos > OUTAGE_TIMEOUT.toNanos()) throw e;
             }
             long done = job.getCreated()
                     + job.getOverwritten()
@@ -228,21 +252,34 @@ public final class RecoveryClient {
         stream("snapshot diff", stub -> stub.diffSnapshot(request), SnapshotDifferences::getDifferencesList, visitor);
     }
 
+    /** Visits a snapshot's state of each path that has changed since. Fails if the snapshot is deleted meanwhile. */
+    public void export(DirectorySnapshot snapshot, Visitor<PreservedEntry> visitor) throws IOException {
+        stream("snapshot export", stub -> stub.exportSnapshot(snapshot), PreservedEntries::getEntriesList, visitor);
+    }
+
+    /** Writes states into a snapshot, and returns it. */
+    public DirectorySnapshot importSnapshot(SnapshotImport request) throws ServerCallException {
+        return call("snapshot import", TIMEOUT, stub -> stub.importSnapshot(request));
+    }
+
     /** Sends a request that may take long, after checking that the filer responds. */
     private <A> A call(String operation, Duration timeout, Function<RecoveryGrpc.RecoveryBlockingStub, A> call)
             throws ServerCallException {
-        admin.servers()
-                .filer(
-                        operation,
-                        filer,
-                        MasterRpc.SHORT_TIMEOUT,
-                        stub -> stub.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
+        requireResponse(operation);
         return send(operation, timeout, call);
+    }
+
+    private void requireResponse(String operation) throws ServerCallException {
+        servers.filer(
+                operation,
+                filer,
+                MasterRpc.SHORT_TIMEOUT,
+                stub -> stub.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
     }
 
     private <A> A send(String operation, Duration timeout, Function<RecoveryGrpc.RecoveryBlockingStub, A> call)
             throws ServerCallException {
-        return admin.servers().call(operation, "filer", filer, timeout, RecoveryGrpc::newBlockingStub, call);
+        return servers.call(operation, "filer", filer, timeout, RecoveryGrpc::newBlockingStub, call);
     }
 
     private <M, T> void stream(

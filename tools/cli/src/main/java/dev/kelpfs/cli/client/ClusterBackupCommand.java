@@ -34,7 +34,7 @@ public final class ClusterBackupCommand {
                     "cluster.backup", "back up a whole cluster to a directory, or update an existing backup")
             .example("-master=localhost:9333 -filer=localhost:8888 -dir=/backup")
             .description("""
-                Backs up a filer's metadata and then all volumes while the cluster is live. Later runs are incremental.
+                Backs up the metadata, snapshots and volumes while the cluster is live. Later runs are incremental.
                 Use weed cluster.restore to restore into an empty cluster. Encrypted files stay encrypted, but their
                 keys are part of the metadata, so protect the directory accordingly.
 
@@ -61,12 +61,13 @@ public final class ClusterBackupCommand {
                 ShardBackup shards =
                         ShardBackup.open(saved.shards(), invocation.context().storage(), channels)) {
 
-            ServerAddress first = ServerAddress.parseList(invocation.flags().text(FILER.name()))
-                    .getFirst();
-            RecoveryClient.copyWarning(channels, first)
-                    .ifPresent(invocation.context().err()::println);
             ClusterBackup.Report report = new ClusterBackup(
-                            saved, filer, masters(invocation, cluster, channels), shards, reporter(invocation, tool))
+                            saved,
+                            filer,
+                            recovery(invocation, channels),
+                            masters(invocation, cluster, channels),
+                            shards,
+                            reporter(invocation, tool))
                     .run();
             invocation.context().out().println(text(format, report));
             return report.isComplete();
@@ -90,6 +91,14 @@ public final class ClusterBackupCommand {
                         .put("copiedBytes", report.copiedBytes())
                         .put("complete", report.isComplete()));
         };
+    }
+
+    /** Returns a client for the first filer in {@code -filer} that responds. */
+    static RecoveryClient recovery(Invocation invocation, RpcChannels channels) throws IOException {
+        return RecoveryClient.ofAny(
+                channels,
+                invocation.context().ticker(),
+                ServerAddress.parseList(invocation.flags().text(FILER.name())));
     }
 
     static MasterRpc masters(Invocation invocation, ClientOptions cluster, RpcChannels channels) {

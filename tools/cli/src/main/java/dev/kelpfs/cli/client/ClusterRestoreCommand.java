@@ -47,6 +47,7 @@ public final class ClusterRestoreCommand {
             ClusterRestore restore = new ClusterRestore(
                     saved,
                     filer,
+                    ClusterBackupCommand.recovery(invocation, channels),
                     ClusterBackupCommand.masters(invocation, cluster, channels),
                     invocation.context().storage(),
                     ClusterBackupCommand.reporter(invocation, tool));

@@ -4,6 +4,7 @@ import dev.kelpfs.admin.MasterRpc;
 import dev.kelpfs.admin.backup.ClusterBackup;
 import dev.kelpfs.admin.backup.ClusterRestore;
 import dev.kelpfs.admin.backup.SavedCluster;
+import dev.kelpfs.admin.files.RecoveryClient;
 import dev.kelpfs.cli.FakeWorld;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.core.Ticker;
@@ -40,6 +41,10 @@ record BackupDirectory(Path path) {
         return new MasterRpc(List.of(cluster.masterAddress()), channels, Ticker.system(), Duration.ZERO);
     }
 
+    private static RecoveryClient recovery(InProcessCluster cluster, RpcChannels channels) throws IOException {
+        return new RecoveryClient(channels, Ticker.system(), cluster.filer());
+    }
+
     SavedCluster open(RpcChannels channels) throws IOException {
         return SavedCluster.open(environment(), path, channels);
     }
@@ -57,13 +62,27 @@ record BackupDirectory(Path path) {
             throws IOException {
         try (SavedCluster saved = open(channels);
                 ShardBackup shards = ShardBackup.open(saved.shards(), environment(), channels)) {
-            return new ClusterBackup(saved, filer, masters(cluster, channels), shards, onProblem::accept).run();
+            return new ClusterBackup(
+                            saved,
+                            filer,
+                            recovery(cluster, channels),
+                            masters(cluster, channels),
+                            shards,
+                            onProblem::accept)
+                    .run();
         }
     }
 
     boolean restore(InProcessCluster cluster, FilerClient filer, RpcChannels channels) throws IOException {
         try (SavedCluster saved = open(channels)) {
-            return new ClusterRestore(saved, filer, masters(cluster, channels), environment(), _ -> {}).run(false);
+            return new ClusterRestore(
+                            saved,
+                            filer,
+                            recovery(cluster, channels),
+                            masters(cluster, channels),
+                            environment(),
+                            _ -> {})
+                    .run(false);
         }
     }
 }

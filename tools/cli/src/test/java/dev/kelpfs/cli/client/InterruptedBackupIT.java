@@ -8,8 +8,12 @@ import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.cli.client.BackupDirectory.Saved;
 import dev.kelpfs.cli.client.FaultyCalls.CrashPoint;
 import dev.kelpfs.client.Placement;
+import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.entry.ChunkIds;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
@@ -17,7 +21,12 @@ import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -113,6 +122,96 @@ class InterruptedBackupIT {
                 saved.complete();
                 assertThat(names(saved)).contains("/twice").doesNotContain("/f", "/moved");
             }
+        }
+    }
+
+    @Test
+    void restoredSnapshotsOwnTheirData(TestDirectory directory, TestDirectory data, TestDirectory fresh)
+            throws Exception {
+        BackupDirectory backup = new BackupDirectory(directory.path());
+        try (InProcessCluster cluster = new InProcessCluster(data, InProcessCluster.NO_REPAIR)) {
+            cluster.startServer("data", "r1");
+            try (FilerClient filer = BackupDirectory.connect(cluster)) {
+                for (String name : List.of("same", "replaced", "deleted", "moved")) write(filer, "/d/" + name, name);
+                shell(cluster, "fs.snapshot.create -name=one /d");
+                write(filer, "/d/replaced", "second");
+                write(filer, "/d/new", "new");
+                shell(
+                        cluster,
+                        "fs.snapshot.create -name=two /d; fs.retention -window=0 /d; fs.retention -window=3h /kept");
+                write(filer, "/d/replaced", "third");
+                filer.delete("/d", "deleted", false);
+                filer.rename("/d/moved", "/outside");
+                Saved saved = backup.save(cluster, filer);
+                assertThat(saved.report().isComplete())
+                        .as(saved.problems().toString())
+                        .isTrue();
+            }
+        }
+        try (InProcessCluster cluster = new InProcessCluster(fresh, InProcessCluster.NO_REPAIR)) {
+            cluster.startServer("data", "r1");
+            try (FilerClient filer = BackupDirectory.connect(cluster)) {
+                assertThat(backup.restore(cluster, filer, cluster.channels())).isTrue();
+                assertThat(shell(cluster, "fs.retention")).contains("window of /kept: 3h");
+                write(filer, "/unpinned", "unpinned");
+                List<FileId> unpinned = chunks(filer, "/unpinned");
+                for (String path : List.of("/outside", "/d/same", "/unpinned")) shell(cluster, "fs.rm " + path);
+                awaitDeleted(cluster, filer, unpinned);
+
+                Map<String, String> one =
+                        Map.of("same", "same", "replaced", "replaced", "deleted", "deleted", "moved", "moved");
+                Map<String, String> two = new HashMap<>(one);
+                two.putAll(Map.of("replaced", "second", "new", "new"));
+                assertThat(contents(filer, "/d/.snapshot/one")).isEqualTo(one);
+                assertThat(contents(filer, "/d/.snapshot/two")).isEqualTo(two);
+
+                List<FileId> preserved = new ArrayList<>(chunks(filer, "/d/.snapshot/two/replaced"));
+                for (String name : one.keySet()) preserved.addAll(chunks(filer, "/d/.snapshot/one/" + name));
+                shell(cluster, "lock; fs.snapshot.delete -name=one /d; fs.snapshot.delete -name=two /d");
+                awaitDeleted(cluster, filer, preserved);
+                assertThat(contents(filer, "/d")).isEqualTo(Map.of("replaced", "third", "new", "new"));
+            }
+        }
+    }
+
+    private static String shell(InProcessCluster cluster, String line) throws Exception {
+        InProcessCluster.ShellResult result = cluster.shell(line);
+        assertThat(result.succeeded()).as("%s: %s", line, result).isTrue();
+        return result.out();
+    }
+
+    private static void write(FilerClient filer, String path, String content) throws IOException {
+        FileChunk chunk =
+                filer.data().write(path, content.getBytes(StandardCharsets.UTF_8), 0, Placement.DEFAULT, false);
+        EntryPath file = EntryPath.parse(path);
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory(file.parent().toString())
+                .setEntry(Entry.newBuilder().setName(file.name()).addChunks(chunk))
+                .build());
+    }
+
+    private static Map<String, String> contents(FilerClient filer, String directory) throws IOException {
+        Map<String, String> contents = new HashMap<>();
+        for (Entry entry : filer.list(directory, "", "", 100)) {
+            try (InputStream in = filer.data().open(entry)) {
+                contents.put(entry.getName(), new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        return contents;
+    }
+
+    private static List<FileId> chunks(FilerClient filer, String path) throws IOException {
+        return List.of(ChunkIds.of(filer.find(path).orElseThrow().getChunks(0)).orElseThrow());
+    }
+
+    /** Vacuums, because clients can read deleted data until then. */
+    private static void awaitDeleted(InProcessCluster cluster, FilerClient filer, List<FileId> chunks)
+            throws Exception {
+        for (FileId chunk : chunks) {
+            Await.until(chunk + " is deleted", Await.MAX_TIMEOUT, () -> {
+                cluster.shell("lock; volume.vacuum -garbageThreshold=0.0001");
+                return !filer.data().isStored(chunk);
+            });
         }
     }
 

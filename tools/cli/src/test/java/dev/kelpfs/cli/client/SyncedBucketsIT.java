@@ -3,14 +3,18 @@ package dev.kelpfs.cli.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.admin.files.RecoveryClient;
 import dev.kelpfs.cli.FakeWorld;
+import dev.kelpfs.cli.command.ClusterAccess;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.config.Configuration;
+import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.identity.Identities;
+import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.s3.S3Config;
 import dev.kelpfs.s3.S3Keys;
 import dev.kelpfs.s3.S3Server;
@@ -38,6 +42,7 @@ import dev.kelpfs.testkit.kms.TransitServer;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
+import dev.kelpfs.wire.kelp.ConfigureRetentionRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -426,7 +431,8 @@ class SyncedBucketsIT {
                 "aws:kms",
                 "x-amz-server-side-encryption-aws-kms-key-id",
                 "aging");
-        try (ClusterSync sync = follow("/buckets/aging", false)) {
+        try (ClusterSync sync = follow("/buckets/aging", false);
+                RpcChannels channels = ClusterAccess.channels(ClientTls.NONE)) {
             Await.until(
                     "the object is synced, " + sync.status(),
                     Await.MAX_TIMEOUT,
@@ -435,9 +441,21 @@ class SyncedBucketsIT {
             service.seal(Integer.MAX_VALUE);
             assertThat(rewrap(ExitCode.FAILED).err()).contains("Vault is sealed", "run the command again");
             service.seal(0);
-            assertThat(rewrap(ExitCode.OK).out()).startsWith("1 of 1 objects");
-            assertThat(rewrap(ExitCode.OK).out()).startsWith("0 of 1 objects");
+            RecoveryClient recovery = new RecoveryClient(channels, Ticker.system(), a.cluster.filer());
+            recovery.configure(ConfigureRetentionRequest.newBuilder()
+                    .setPath("/buckets/aging")
+                    .setWindowSeconds(3600)
+                    .build());
+            recovery.createSnapshot("/buckets/aging", "before");
+            assertThat(rewrap(ExitCode.OK).out()).startsWith("1 of 1 objects").contains("as did 1 in snapshots");
+            assertThat(rewrap(ExitCode.OK).out())
+                    .startsWith("0 of 1 objects")
+                    .doesNotContain("snapshots")
+                    .contains("keep that version until then");
+            recovery.purge("/buckets/aging");
+            assertThat(rewrap(ExitCode.OK).out()).doesNotContain("retention window");
             service.rejectVersionsBelow("aging", 2);
+            assertThat(a.send("GET", "/aging/.snapshot/before/x", "").body()).isEqualTo("kept");
             Await.until(
                     "the other cluster no longer needs the old key version, " + sync.status(),
                     Await.MAX_TIMEOUT,

@@ -69,6 +69,10 @@ class RecoveryIT {
         return cluster.filer().find(path).orElseThrow().getChunks(0);
     }
 
+    private int mode(String path) throws IOException {
+        return cluster.filer().find(path).orElseThrow().getAttributes().getFileMode() & 0777;
+    }
+
     private boolean isStored(FileChunk chunk) throws IOException {
         return cluster.filer().data().isStored(ChunkIds.of(chunk).orElseThrow());
     }
@@ -133,6 +137,14 @@ class RecoveryIT {
                         .setEntry(bucket)
                         .build());
         shell("fs.snapshot.create -name=one /buckets/shots");
+        assertThat(mode("/buckets/shots/.snapshot")).isEqualTo(0500);
+        for (ProtocolAdapter protocol : cluster.protocols()) {
+            if (protocol instanceof HadoopAdapter)
+                assertThatThrownBy(() -> read(protocol, "/buckets/shots/.snapshot/one/open/file"))
+                        .hasMessageContaining("may not read");
+        }
+        shell("fs.snapshot.allow -readers=all /buckets/shots");
+        assertThat(mode("/buckets/shots/.snapshot")).isEqualTo(0555);
         http.run(Operation.DELETE, "/buckets/shots/open/file", "");
 
         shell("fs.snapshot.create -name=inner /buckets/shots/nested");
@@ -197,13 +209,14 @@ class RecoveryIT {
     @Test
     void undeletedVersionIsCurrentIfItIsTheNewest() throws Exception {
         s3.client().createBucket(request -> request.bucket("versioned"));
+        putVersion("unversioned", "plain");
         setVersioning(BucketVersioningStatus.ENABLED);
         Map<String, String> oldest = new HashMap<>();
         for (String key : List.of("dir/latest", "superseded", "all", "unmarked", "marked", "null", "null-all"))
             oldest.put(key, putVersion(key, "old"));
         for (String key : List.of("dir/latest", "superseded", "all")) deleteVersion(key, putVersion(key, "deleted"));
         putVersion("superseded", "the newest");
-        for (String key : List.of("unmarked", "marked")) deleteVersion(key, deleteVersion(key, null));
+        for (String key : List.of("unmarked", "marked", "unversioned")) deleteVersion(key, deleteVersion(key, null));
         setVersioning(BucketVersioningStatus.SUSPENDED);
         for (String key : List.of("null", "null-all")) {
             putVersion(key, "deleted");
@@ -225,7 +238,9 @@ class RecoveryIT {
                 "superseded",
                 "the newest",
                 "unmarked",
-                "old");
+                "old",
+                "unversioned",
+                "plain");
         Map<String, Long> listed = new HashMap<>(Map.of("dir", FileClient.DIRECTORY));
         for (Map.Entry<String, String> each : current.entrySet()) {
             assertThat(s3.read("/buckets/versioned/" + each.getKey()))

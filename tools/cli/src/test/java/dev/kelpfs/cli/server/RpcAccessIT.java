@@ -15,6 +15,7 @@ import dev.kelpfs.filer.cluster.Member;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.serving.PermissionTables;
+import dev.kelpfs.serving.RecoveryCallers;
 import dev.kelpfs.serving.SecuritySettings;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.TokenSettings;
@@ -214,7 +215,7 @@ class RpcAccessIT {
                         .as("white-listed address")
                         .isEqualTo(Code.OK);
             }
-            guard(new SecuritySettings(KEY, KEY, List.of("10.1.2.3"), true, List.of()));
+            guard(new SecuritySettings(KEY, KEY, List.of("10.1.2.3"), true, List.of(), RecoveryCallers.ALL));
             for (Server server : servers) {
                 assertThat(call(anonymous, server, ping(methods.get(server))))
                         .as("with a trusted network")
@@ -225,8 +226,23 @@ class RpcAccessIT {
                         .as("as in SeaweedFS")
                         .isEqualTo(Code.PERMISSION_DENIED);
             }
+            guard(new SecuritySettings(
+                    KEY,
+                    KEY,
+                    List.of(),
+                    false,
+                    List.of(),
+                    new RecoveryCallers(List.of("127.0.0.0/8"), List.of("ops", "10.1.2.3"))));
+            assertThat(call(authenticated, servers.get(2), "kelp_pb.Recovery/Restore"))
+                    .isNotIn(Code.UNAUTHENTICATED, Code.PERMISSION_DENIED);
+            assertThat(call(anonymous, servers.get(2), "kelp_pb.Recovery/Restore"))
+                    .isEqualTo(Code.UNAUTHENTICATED);
+            for (String method : List.of("Purge", "DeleteSnapshot", "Configure"))
+                assertThat(call(authenticated, servers.get(2), "kelp_pb.Recovery/" + method))
+                        .as(method)
+                        .isEqualTo(Code.PERMISSION_DENIED);
             for (List<String> whiteList : List.of(List.<String>of(), List.of("10.1.2.3"))) {
-                guard(new SecuritySettings(KEY, KEY, whiteList, true, List.of()));
+                guard(new SecuritySettings(KEY, KEY, whiteList, true, List.of(), RecoveryCallers.ALL));
                 for (String method : List.of(
                         "kelp_pb.RaftTransport/Exchange", "kelp_pb.Masters/Introduce", "kelp_pb.Masters/Join")) {
                     assertThat(call(anonymous, servers.get(0), method))

@@ -12,6 +12,7 @@ import dev.kelpfs.wire.kelp.PurgeResponse;
 import dev.kelpfs.wire.kelp.RecoveryStatus;
 import dev.kelpfs.wire.kelp.RetentionState;
 import dev.kelpfs.wire.kelp.SnapshotDiffRequest;
+import dev.kelpfs.wire.kelp.SnapshotReaders;
 import dev.kelpfs.wire.kelp.SnapshotSchedule;
 import java.io.IOException;
 import java.time.Duration;
@@ -77,6 +78,14 @@ public final class RetentionCommands {
                     .takesArguments()
                     .needsLock()
                     .runs(RetentionCommands::delete),
+            ShellCommand.named("fs.snapshot.allow", "set who may read snapshots on mounts and in Hadoop")
+                    .description("""
+                            Sets the mode of PATH/.snapshot. By default only the directory's owner may enter it.
+                            Other protocols have a permission for snapshots, such as the action s3:ReadSnapshot.
+                            Example: fs.snapshot.allow -readers=group /projects""")
+                    .flags(Flag.text("readers", "owner", "owner, group or all"))
+                    .takesArguments()
+                    .runs(RetentionCommands::allow),
             ShellCommand.named("fs.snapshot.schedule", "create snapshots periodically")
                     .description("""
                             Creates a snapshot named auto-TIME in each interval, and deletes the oldest of them.
@@ -211,6 +220,23 @@ public final class RetentionCommands {
             if (json) run.json(row);
             else run.out().println(row.change + " " + row.path);
         });
+    }
+
+    private static void allow(CommandRun run) throws CommandException, IOException {
+        String readers = run.flags().text("readers");
+        SnapshotReaders chosen = switch (readers) {
+            case "owner" -> SnapshotReaders.SNAPSHOT_READERS_OWNER;
+            case "group" -> SnapshotReaders.SNAPSHOT_READERS_GROUP;
+            case "all" -> SnapshotReaders.SNAPSHOT_READERS_ALL;
+            default -> throw new CommandException("-readers must be owner, group or all, got \"" + readers + "\"");
+        };
+        String path = Paths.one(run);
+        RecoveryClient.of(run.admin())
+                .configure(ConfigureRetentionRequest.newBuilder()
+                        .setPath(path)
+                        .setSnapshotReaders(chosen)
+                        .build());
+        run.out().println("the snapshots of " + path + " are readable by: " + readers);
     }
 
     private static void schedule(CommandRun run) throws CommandException, IOException {
