@@ -73,7 +73,7 @@ final class Machine implements AutoCloseable {
                 new ArrayList<>(List.of(command, "-ip=" + SimulatedNetwork.name(number), portFlag + ports.http()));
         arguments.addAll(List.of(flags));
         network.listening(number, true);
-        ProcessPlan plan = WeedLauncher.plan(SimulatedNetwork.name(number), directory.path(), arguments);
+        ProcessPlan plan = WeedLauncher.planWithWindow(SimulatedNetwork.name(number), directory.path(), arguments);
         for (var variable : environment.entrySet()) plan = plan.withEnvironment(variable.getKey(), variable.getValue());
         process = ManagedProcess.start(WeedLauncher.withJavaOption(plan, network.javaOption(number)));
     }

@@ -44,18 +44,22 @@ final class WeedLauncher {
         static void ensureCreated() {}
     }
 
-    /** Returns a plan that runs {@code ./weed <arguments>} in {@code directory} and writes its log there. */
+    /** Like {@link #planWithWindow}, but without a retention window, so that deleted data is freed. A flag overrides that. */
     static ProcessPlan plan(String name, Path directory, List<String> arguments) {
+        return planWithWindow(name, directory, arguments)
+                .withEnvironment("INITIALRETENTION", "0")
+                .withEnvironment("FILER_INITIALRETENTION", "0");
+    }
+
+    /** Returns a plan that runs {@code ./weed <arguments>} in {@code directory} and writes its log there. */
+    static ProcessPlan planWithWindow(String name, Path directory, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(program());
         command.addAll(arguments);
         // Skip the warm-up: the tests start hundreds of servers, and none runs long enough to benefit.
         ProcessPlan plan = withFastStartup(ProcessPlan.of(name, directory, command))
                 .withEnvironment("WARMUP", "false")
-                .withEnvironment("VOLUME_WARMUP", "false")
-                // Many tests wait for deleted data to be freed. A flag overrides these.
-                .withEnvironment("INITIALRETENTION", "0")
-                .withEnvironment("FILER_INITIALRETENTION", "0");
+                .withEnvironment("VOLUME_WARMUP", "false");
         return dist().map(dist -> plan.withEnvironment(DIST, dist)).orElse(plan);
     }
 
