@@ -21,6 +21,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-storage</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-volume</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-client</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-fs</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-testkit</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- The baseline is measured with plain Netty, without any Kelp module. -->
