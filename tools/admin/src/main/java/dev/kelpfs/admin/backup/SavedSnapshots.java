@@ -150,7 +150,7 @@ final class SavedSnapshots {
     void read(EntryVisitor visitor) throws IOException {
         if (!disk.exists(file)) return;
         try (InputStream in = MetadataFile.open(file)) {
-            RetentionState.parseDelimitedFrom(in);
+            RetentionState _ = RetentionState.parseDelimitedFrom(in);
             for (SnapshotImport next; (next = SnapshotImport.parseDelimitedFrom(in)) != null; )
                 visitor.visit(next.getSnapshot(), next.getEntries(0));
         }
