@@ -7,6 +7,8 @@ import dev.kelpfs.http.Response;
 import dev.kelpfs.http.Routes;
 import dev.kelpfs.http.WhiteList;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A server's white list and token keys, updated on configuration reload. Thread-safe. */
 public final class AccessControl {
@@ -18,6 +20,7 @@ public final class AccessControl {
     private final ClusterKey clusterKey;
     private volatile boolean trustsNetwork;
     private volatile RecoveryCallers recovery;
+    private volatile boolean requiresToken;
 
     /**
      * Creates the access control from the settings.
@@ -37,6 +40,7 @@ public final class AccessControl {
         this.clusterKey = new ClusterKey(settings.clusterKey(), clock);
         this.trustsNetwork = settings.trustsNetwork();
         this.recovery = settings.recovery();
+        this.requiresToken = settings.requiresToken();
     }
 
     /**
@@ -52,6 +56,7 @@ public final class AccessControl {
         filerReads.rotateTo(settings.filers().readKey(), settings.filers().readSeconds());
         clusterKey.rotateTo(settings.clusterKey());
         recovery = settings.recovery();
+        requiresToken = settings.requiresToken();
         trustsNetwork = settings.trustsNetwork();
     }
 
@@ -64,13 +69,34 @@ public final class AccessControl {
         return HttpPermissions.guarded(kind, routes, this);
     }
 
-    /** Wraps a handler so that clients not on the white list receive 401 with an empty body. */
+    /** Wraps a handler so that clients not on the white list, or without a required token, receive 401. */
     EventLoopHandler requireWhiteListed(EventLoopHandler handler) {
         return exchange -> {
-            if (whiteList.allowsAll()
-                    || whiteList.allows(exchange.request().remoteAddress().getAddress())) handler.handle(exchange);
-            else exchange.respond(Response.of(401));
+            if (!whiteList.allowsAll()
+                    && !whiteList.allows(exchange.request().remoteAddress().getAddress()))
+                exchange.respond(Response.of(401));
+            else if (requiresToken && !clusterKey.accepts(RequestToken.of(exchange.request())))
+                exchange.respond(Response.error(401, "this API requires a token (guard.require_token)"));
+            else handler.handle(exchange);
         };
+    }
+
+    /** Returns whether {@code guard.require_token} is set, in which case not even local clients are trusted. */
+    public boolean requiresToken() {
+        return requiresToken;
+    }
+
+    /**
+     * Returns the interfaces through which these settings let a client without credentials read or delete the files in
+     * buckets, such as {@code the filer's HTTP port}. Firewalls and client certificates are not considered.
+     */
+    public List<String> openInterfaces() {
+        List<String> open = new ArrayList<>();
+        if (!filerReads.isSet() || !filerWrites.isSet()) open.add("the filer's HTTP port");
+        if (!whiteList.allowsAll()) return open;
+        if (!requiresToken) open.add("the master's HTTP port");
+        if (!clusterKey.isSet() || trustsNetwork) open.add("the gRPC ports");
+        return open;
     }
 
     public WhiteList whiteList() {

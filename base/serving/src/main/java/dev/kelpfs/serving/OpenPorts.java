@@ -34,7 +34,8 @@ final class OpenPorts {
         boolean hasList = !security.whiteList().isEmpty();
         switch (kind) {
             case "master" -> {
-                if (!hasList) open.add(line(httpPort, "can store files and delete collections", LIST));
+                if (!hasList && !security.requiresToken())
+                    open.add(line(httpPort, "can store files and delete collections", LIST));
             }
             case "volume server" -> {
                 if (!hasList && security.volumes().writeKey().isEmpty()) {

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  * @param origins web origins that may make changes, such as {@code https://files.example.org}; other origins may only
  *     read
  * @param recovery the callers that may restore and purge
+ * @param requiresToken whether HTTP clients need a token for the master's API too, and whether local clients of the
+ *     gateways need an access key from the first start on
  */
 public record SecuritySettings(
         TokenSettings volumes,
@@ -26,12 +28,13 @@ public record SecuritySettings(
         List<String> whiteList,
         boolean trustsNetwork,
         List<String> origins,
-        RecoveryCallers recovery) {
+        RecoveryCallers recovery,
+        boolean requiresToken) {
     /** The configuration keys for these settings. */
     public static final List<KnownKey> KEYS = Stream.of(
                     KnownKey.read(
                             "jwt.signing", "key", "read.key", "expires_after_seconds", "read.expires_after_seconds"),
-                    KnownKey.read("guard", "white_list"),
+                    KnownKey.read("guard", "white_list", "require_token"),
                     RecoveryCallers.KEYS,
                     KnownKey.read("grpc", "trustNetwork"))
             .flatMap(List::stream)
@@ -45,6 +48,17 @@ public record SecuritySettings(
         origins = origins.stream().filter(origin -> !origin.isBlank()).toList();
     }
 
+    /** Creates settings that leave the master's HTTP API to the white list. */
+    public SecuritySettings(
+            TokenSettings volumes,
+            TokenSettings filers,
+            List<String> whiteList,
+            boolean trustsNetwork,
+            List<String> origins,
+            RecoveryCallers recovery) {
+        this(volumes, filers, whiteList, trustsNetwork, origins, recovery, false);
+    }
+
     /** Creates settings that do not trust the network. */
     public SecuritySettings(TokenSettings volumes, TokenSettings filers, List<String> whiteList) {
         this(volumes, filers, whiteList, false, List.of(), RecoveryCallers.ALL);
@@ -56,7 +70,7 @@ public record SecuritySettings(
      * @param whiteList the comma-separated white list from the command line, which is merged with the configured one
      */
     public static SecuritySettings of(Configuration configuration, String whiteList) throws ConfigurationException {
-        return new SecuritySettings(
+        SecuritySettings settings = new SecuritySettings(
                 tokens(configuration, "jwt.signing"),
                 tokens(configuration, "jwt.filer_signing"),
                 Stream.concat(
@@ -68,7 +82,11 @@ public record SecuritySettings(
                         .toList(),
                 configuration.flag("grpc.trustNetwork", false),
                 configuration.stringList("cors.allowed_origins.values"),
-                RecoveryCallers.of(configuration));
+                RecoveryCallers.of(configuration),
+                configuration.flag("guard.require_token", false));
+        if (settings.requiresToken && settings.clusterKey().isEmpty())
+            throw new ConfigurationException("guard.require_token needs a signing key, such as jwt.signing.key");
+        return settings;
     }
 
     private static TokenSettings tokens(Configuration configuration, String section) throws ConfigurationException {
@@ -85,11 +103,17 @@ public record SecuritySettings(
     }
 
     public SecuritySettings withVolumes(TokenSettings value) {
-        return new SecuritySettings(value, filers, whiteList, trustsNetwork, origins, recovery);
+        return new SecuritySettings(value, filers, whiteList, trustsNetwork, origins, recovery, requiresToken);
     }
 
     public SecuritySettings withWhiteList(String... entries) {
-        return new SecuritySettings(volumes, filers, List.of(entries), trustsNetwork, origins, recovery);
+        return new SecuritySettings(volumes, filers, List.of(entries), trustsNetwork, origins, recovery, requiresToken);
+    }
+
+    /** Returns these settings without any signing key. */
+    public SecuritySettings withoutKeys() {
+        return new SecuritySettings(
+                TokenSettings.NONE, TokenSettings.NONE, whiteList, trustsNetwork, origins, recovery);
     }
 
     /** Returns the key for {@link ClusterKey}, or the empty string if no JWT key is set. */

@@ -2,6 +2,7 @@ package dev.kelpfs.client;
 
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.tls.LazyHttpClient;
+import dev.kelpfs.core.token.ClusterKey;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -31,6 +32,7 @@ final class TokenProvider {
     private final LazyHttpClient http;
     private final Duration timeout;
     private final String scheme;
+    private final ClusterKey clusterKey;
     private volatile boolean writesGuarded;
     private volatile boolean readsGuarded;
 
@@ -42,6 +44,7 @@ final class TokenProvider {
     TokenProvider(
             MasterClient masters, Function<FileId, String> ownReadTokens, ClientOptions options, Executor threads) {
         this.masters = masters;
+        this.clusterKey = options.tls().key();
         this.ownReadTokens = ownReadTokens;
         this.timeout = options.requestTimeout();
         this.scheme = options.tls().http().scheme();
@@ -89,9 +92,10 @@ final class TokenProvider {
         for (String master : addresses) {
             Duration limit = time.share(steps--, timeout);
             URI lookUp = URI.create(scheme + master + "/dir/lookup?fileId=" + id + "&read=yes");
+            HttpRequest.Builder request = HttpRequest.newBuilder(lookUp).timeout(limit);
+            if (clusterKey.isSet()) request.header("Authorization", SCHEME + clusterKey.token());
             try {
-                HttpResponse<Void> response = http.get()
-                        .send(HttpRequest.newBuilder(lookUp).timeout(limit).build(), BodyHandlers.discarding());
+                HttpResponse<Void> response = http.get().send(request.build(), BodyHandlers.discarding());
                 String header = response.headers().firstValue("Authorization").orElse("");
                 if (response.statusCode() == 200)
                     return header.startsWith(SCHEME) ? header.substring(SCHEME.length()) : "";

@@ -35,6 +35,7 @@ import dev.kelpfs.s3.setting.CorsHandlers;
 import dev.kelpfs.s3.signature.Authenticator;
 import dev.kelpfs.s3.signature.Authenticator.Sender;
 import dev.kelpfs.s3.signature.PresignedHeaders;
+import dev.kelpfs.serving.AccessControl;
 import dev.kelpfs.serving.LocalClients;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.util.AsciiString;
@@ -59,6 +60,7 @@ final class S3Gateway implements BlockingHandler {
             Set.of(S3Operation.PUT_OBJECT, S3Operation.COPY_OBJECT, S3Operation.CREATE_MULTIPART_UPLOAD);
 
     private final StoredIdentities identities;
+    private final AccessControl ports;
     private final Services services;
     private final Authenticator authenticator;
     private final Authorizer access;
@@ -89,7 +91,9 @@ final class S3Gateway implements BlockingHandler {
             Authenticator authenticator,
             Authorizer access,
             CorsHandlers cors,
-            Map<S3Operation, S3Handler> handlers) {
+            Map<S3Operation, S3Handler> handlers,
+            AccessControl ports) {
+        this.ports = ports;
         this.services = services;
         this.access = access;
         this.cors = cors;
@@ -231,6 +235,6 @@ final class S3Gateway implements BlockingHandler {
     }
 
     private boolean isOpen(Request request) {
-        return identities.firstKey().isPresent() && LocalClients.isLocal(request);
+        return identities.firstKey().isPresent() && !ports.requiresToken() && LocalClients.isLocal(request);
     }
 }

@@ -290,7 +290,7 @@ public final class S3Server implements AutoCloseable {
         server.addComponent(identities
                 .keyUsage()
                 .startFlushing(server.address().http(), server.environment().ticker()));
-        S3Gateway gateway = new S3Gateway(identities, services, authenticator, access, cors, handlers);
+        S3Gateway gateway = new S3Gateway(identities, services, authenticator, access, cors, handlers, server.access());
         Optional<SmallRequests.InProcessStorage> memory =
                 localFiles.map(local -> new SmallRequests.InProcessStorage(local, config.get(S3Config.HOSTS), tree));
         Supplier<Optional<String>> probe = server.readiness(readiness);

@@ -9,6 +9,7 @@ import dev.kelpfs.identity.FileAccess.Caller;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.identity.Identity;
 import dev.kelpfs.identity.stored.StoredIdentities;
+import dev.kelpfs.serving.AccessControl;
 import dev.kelpfs.serving.LocalClients;
 import dev.kelpfs.serving.TrustedProxies;
 import java.security.MessageDigest;
@@ -23,7 +24,12 @@ import java.util.Optional;
  * @param acceptsPlain whether passwords from remote clients are accepted without TLS
  * @param proxies proxies whose headers are trusted to identify the client
  */
-record Logins(StoredIdentities identities, boolean isEncrypted, boolean acceptsPlain, TrustedProxies proxies) {
+record Logins(
+        StoredIdentities identities,
+        AccessControl ports,
+        boolean isEncrypted,
+        boolean acceptsPlain,
+        TrustedProxies proxies) {
     private static final String SCHEME = "Basic ";
     private static final Identity LOCAL = Identity.administrator("admin");
 
@@ -42,7 +48,10 @@ record Logins(StoredIdentities identities, boolean isEncrypted, boolean acceptsP
                         .filter("https"::equalsIgnoreCase)
                         .isPresent();
         Optional<String> header = request.header("authorization");
-        boolean isLocal = header.isEmpty() && identities.firstKey().isPresent() && LocalClients.isLocal(request);
+        boolean isLocal = header.isEmpty()
+                && identities.firstKey().isPresent()
+                && !ports.requiresToken()
+                && LocalClients.isLocal(request);
         if (isLocal) return as(LOCAL, false, request, isSecure);
         if (header.isEmpty() && known.anonymous().isPresent())
             return as(known.anonymous().get(), true, request, isSecure);

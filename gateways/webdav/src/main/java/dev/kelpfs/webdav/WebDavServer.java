@@ -54,6 +54,7 @@ public final class WebDavServer {
                 tree,
                 new Logins(
                         backend.identities(),
+                        server.access(),
                         config.get(WebDavConfig.HTTPS).isPresent(),
                         config.get(WebDavConfig.ACCEPTS_PLAIN_LOGINS),
                         config.get(WebDavConfig.PROXIES)),

@@ -66,7 +66,8 @@ final class WeedShellCommand {
         if (invocation.flags().isOn("debug")) context.err().println("masters: " + masters);
         ClientTls tls;
         try {
-            tls = ClusterAccess.tls(invocation, warning -> context.err().println("weed shell: " + warning));
+            tls = ClusterAccess.tls(
+                    invocation, masters, warning -> context.err().println("weed shell: " + warning));
         } catch (ConfigurationException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         }

@@ -54,6 +54,15 @@ public final class Configuration {
         return new Configuration(Map.of(), environment, List.of(), Map.of());
     }
 
+    /** Returns this configuration with another one's settings for the keys that are unset or empty here. */
+    public Configuration withDefaults(Configuration defaults) {
+        Map<String, Setting> merged = new TreeMap<>(byKey);
+        defaults.byKey.forEach((key, setting) -> {
+            if (text(key, "").isEmpty()) merged.put(key, setting);
+        });
+        return new Configuration(merged, environment, warnings, files);
+    }
+
     /** Returns the problems found in the files, each with the file name and a remedy, for logging at startup. */
     public List<String> warnings() {
         return warnings;

@@ -1,13 +1,16 @@
 package dev.kelpfs.cli.command;
 
+import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.core.tls.TlsSettings;
+import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.rpc.RpcChannels;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * TLS settings for tools, loaded from {@code security.toml}. Source: docs/protocol/configuration.md, TLS between
@@ -23,9 +26,27 @@ public final class ClusterAccess {
      * @throws ConfigurationException if a certificate is unusable; the message names the certificate
      */
     public static ClientTls tls(Invocation invocation, Consumer<String> onWarning) throws ConfigurationException {
+        return tls(invocation, List.of(), onWarning);
+    }
+
+    /**
+     * Loads the client TLS settings for a tool whose servers need not appear on its command line.
+     *
+     * @param servers further servers that the tool connects to
+     */
+    public static ClientTls tls(Invocation invocation, List<ServerAddress> servers, Consumer<String> onWarning)
+            throws ConfigurationException {
         Configuration configuration = ConfigurationFiles.of(invocation).load(List.of("security"));
         configuration.warnings().forEach(onWarning);
-        return new TlsSettings(configuration, invocation.context().files()).client();
+        Stream<String> targets = Stream.of(
+                        servers.stream().map(ServerAddress::http),
+                        invocation.arguments().stream(),
+                        invocation.flags().displayValues().stream().map(FlagValues.Displayed::value))
+                .flatMap(texts -> texts);
+        return new TlsSettings(
+                        new LocalKeys(invocation.context()).addTo(configuration, targets),
+                        invocation.context().files())
+                .client();
     }
 
     /** Opens the gRPC channels of a command that runs no server. */

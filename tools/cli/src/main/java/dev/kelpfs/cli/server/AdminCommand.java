@@ -95,7 +95,12 @@ public final class AdminCommand {
         AtomicReference<String> link = new AtomicReference<>("");
         Component console = gateway(ServerSetup.read(config, flags), link::set).connectedTo(setup.addresses("filer"));
         return StartMessage.after(
-                List.of(console), false, "", link::get, setup.context().out());
+                List.of(console),
+                false,
+                "",
+                link::get,
+                () -> "",
+                setup.context().out());
     }
 
     /** Returns the listener settings. The ports are bound to localhost unless the flags specify otherwise. */

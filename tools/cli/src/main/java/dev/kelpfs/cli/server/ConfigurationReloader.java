@@ -41,6 +41,10 @@ final class ConfigurationReloader implements AutoCloseable {
     @GuardedBy("this")
     private @Nullable SecuritySettings latest;
 
+    /** Whether the generated keys are suspended; see {@link PortProtection}. */
+    @GuardedBy("this")
+    private boolean isOpen;
+
     /**
      * Creates a reloader.
      *
@@ -55,6 +59,7 @@ final class ConfigurationReloader implements AutoCloseable {
                 ticker,
                 configuration::refreshInterval,
                 this::refreshCertificates);
+        configuration.protection().onChange(this::setOpen);
         if (configuration.tls().isUsed()) certificates.start();
     }
 
@@ -67,12 +72,24 @@ final class ConfigurationReloader implements AutoCloseable {
     synchronized AutoCloseable add(Consumer<SecuritySettings> applySecurity, Runnable reload) {
         ReloadHooks added = new ReloadHooks(applySecurity, reload);
         hooks.add(added);
-        if (latest != null) applySecurity.accept(latest);
+        if (latest != null) applySecurity.accept(isOpen ? latest.withoutKeys() : latest);
         return () -> remove(added);
     }
 
     private synchronized void remove(ReloadHooks stopped) {
         hooks.remove(stopped);
+    }
+
+    private synchronized void setOpen(boolean open) {
+        try {
+            SecuritySettings security =
+                    latest != null ? latest : SecuritySettings.of(configuration.initial(), whiteList);
+            hooks.forEach(hook -> hook.applySecurity().accept(open ? security.withoutKeys() : security));
+            latest = security;
+            isOpen = open;
+        } catch (ConfigurationException e) {
+            throw new IllegalStateException("the settings were valid at startup", e);
+        }
     }
 
     /** Reloads the settings. Called on SIGHUP. */
@@ -94,8 +111,13 @@ final class ConfigurationReloader implements AutoCloseable {
             SecuritySettings security = SecuritySettings.of(fresh, whiteList);
             // All servers get the same settings, so the first server rejects invalid ones before any server has applied
             // them.
-            hooks.forEach(hook -> hook.applySecurity().accept(security));
+            boolean staysOpen = isOpen
+                    && security.clusterKey()
+                            .equals(SecuritySettings.of(configuration.initial(), whiteList)
+                                    .clusterKey());
+            hooks.forEach(hook -> hook.applySecurity().accept(staysOpen ? security.withoutKeys() : security));
             latest = security;
+            isOpen = staysOpen;
             LOG.info("HUP: reloaded white list, signing keys and certificates; other settings require a restart");
         } catch (ConfigurationException | IllegalArgumentException e) {
             LOG.error("HUP: failed to reload white list and signing keys: {}", e.getMessage());
@@ -110,6 +132,7 @@ final class ConfigurationReloader implements AutoCloseable {
 
     @Override
     public void close() {
+        configuration.protection().close();
         certificates.close();
     }
 }

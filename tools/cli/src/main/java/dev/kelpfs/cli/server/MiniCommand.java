@@ -56,6 +56,7 @@ public final class MiniCommand {
                     "ip",
                     "ip.bind",
                     "bucket",
+                    "protect",
                     "s3.port",
                     "s3.config",
                     "filer.port",
@@ -70,7 +71,8 @@ public final class MiniCommand {
         FlagValues flags = given.flags().withDefaults(machineDefaults(given.flags(), given.context()));
         Invocation completed =
                 new Invocation(given.command(), given.global(), flags, given.arguments(), given.context());
-        return ServerCommand.components(new ServerSetup(completed, setup.configuration()));
+        setup.protection().announce(completed, "master.port", "filer.port");
+        return ServerCommand.components(new ServerSetup(completed, setup.configuration(), setup.protection()));
     }
 
     private static List<Flag> flagList() {
@@ -94,6 +96,7 @@ public final class MiniCommand {
             }
         }
         flags.add(Flag.text("tableBucket", "", "table bucket").rejected("table buckets"));
+        flags.add(PortProtection.FLAG);
         flags.add(Flag.toggle("admin.ui", true, "serve the console"));
         flags.add(Flag.text("admin.master", "", "")
                 .rejected("option to point this console at another cluster (see weed admin)"));

@@ -147,16 +147,18 @@ public final class S3Command {
     }
 
     static Gateway gateway(ServerSetup setup, S3Config config) {
-        PrintStream out = setup.context().out();
         return new Gateway(
                 "S3 gateway",
                 ROLE,
-                context -> started(S3Server.start(config, context.files(), context.environment()), config, out),
-                filers -> context -> started(S3Server.start(config, filers, context.environment()), config, out));
+                context -> started(S3Server.start(config, context.files(), context.environment()), config, setup),
+                filers -> context -> started(S3Server.start(config, filers, context.environment()), config, setup));
     }
 
     /** Prints a newly generated access key to the terminal, keeping it out of the log. */
-    private static Server started(S3Server gateway, S3Config config, PrintStream out) {
+    private static Server started(S3Server gateway, S3Config config, ServerSetup setup) {
+        setup.protection()
+                .openUntil(() -> gateway.firstKey().isEmpty(), setup.context().ticker());
+        PrintStream out = setup.context().out();
         gateway.firstKey().ifPresent(key -> {
             out.print("S3 is ready. To use it, paste this:\n" + access(key, url(gateway.server(), config)));
             out.flush();

@@ -138,6 +138,7 @@ public final class ServerCommand {
                 isS3Secure,
                 settings.storageLocation(),
                 link::get,
+                setup.protection()::summary,
                 setup.context().out());
     }
 }

@@ -39,13 +39,16 @@ final class ServerConfiguration {
     private final TlsSettings tls;
     private final Map<String, ServerTls> tlsByRole = new HashMap<>();
     private final Duration refreshInterval;
+    private final PortProtection protection;
 
     private ServerConfiguration(
             ConfigurationLoader loader,
             List<String> files,
             Configuration initial,
             TlsSettings tls,
-            Duration refreshInterval) {
+            Duration refreshInterval,
+            PortProtection protection) {
+        this.protection = protection;
         this.loader = loader;
         this.files = files;
         this.initial = initial;
@@ -70,12 +73,14 @@ final class ServerConfiguration {
         try {
             Configuration configuration = loader.loadStrict(names, Configuration.of(environment));
             StartupChecks.log(invocation, configuration, roles);
+            PortProtection protection = PortProtection.of(invocation, configuration);
             ServerConfiguration read = new ServerConfiguration(
                     loader,
                     names,
-                    configuration,
+                    protection.addKeys(configuration),
                     new TlsSettings(configuration, invocation.context().files()),
-                    refreshInterval(environment.getOrDefault(REFRESH_INTERVAL, "")));
+                    refreshInterval(environment.getOrDefault(REFRESH_INTERVAL, "")),
+                    protection);
             for (String role : roles) {
                 read.tlsByRole.put(role, read.tlsOf(role));
                 if (HTTP_PEER_ROLES.contains(role)) warnAboutMixedHttp(role, read.tls(role));
@@ -154,6 +159,10 @@ final class ServerConfiguration {
         }
     }
 
+    PortProtection protection() {
+        return protection;
+    }
+
     Configuration initial() {
         return initial;
     }
@@ -183,6 +192,6 @@ final class ServerConfiguration {
      * @throws ConfigurationException if the new configuration is invalid or cannot be applied at runtime
      */
     Configuration reload() throws ConfigurationException {
-        return loader.loadStrict(files, initial);
+        return protection.addKeys(loader.loadStrict(files, initial));
     }
 }

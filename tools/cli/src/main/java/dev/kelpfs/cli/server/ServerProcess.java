@@ -99,7 +99,7 @@ final class ServerProcess implements AutoCloseable {
         ServerConfiguration configuration = ServerConfiguration.read(
                 invocation, servers.files(), servers.roles().of(invocation.flags()));
         Command command = invocation.command();
-        ServerSetup setup = new ServerSetup(invocation, configuration.initial());
+        ServerSetup setup = new ServerSetup(invocation, configuration.initial(), configuration.protection());
         try (ServerProcess process = new ServerProcess(
                 invocation.context(),
                 command,

@@ -16,7 +16,11 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /** What all servers of a process are configured from. */
-record ServerSetup(Invocation invocation, Configuration configuration) {
+record ServerSetup(Invocation invocation, Configuration configuration, PortProtection protection) {
+    ServerSetup(Invocation invocation, Configuration configuration) {
+        this(invocation, configuration, PortProtection.none());
+    }
+
     ProcessContext context() {
         return invocation.context();
     }

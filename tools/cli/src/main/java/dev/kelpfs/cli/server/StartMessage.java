@@ -19,9 +19,11 @@ final class StartMessage {
     private final Map<String, String> addresses = new LinkedHashMap<>();
     private final String dataLocation;
     private final Supplier<String> link;
+    private final Supplier<String> access;
     private final PrintStream out;
 
-    private StartMessage(String dataLocation, Supplier<String> link, PrintStream out) {
+    private StartMessage(String dataLocation, Supplier<String> link, Supplier<String> access, PrintStream out) {
+        this.access = access;
         this.dataLocation = dataLocation;
         this.link = link;
         this.out = out;
@@ -33,14 +35,16 @@ final class StartMessage {
      * @param isS3Secure whether the S3 port, which has separate TLS settings, uses TLS
      * @param dataLocation where data is stored; empty if the process stores no data
      * @param link the one-time console login link; empty if there is no console
+     * @param access describes which ports require credentials; empty to omit that
      */
     static List<Component> after(
             List<Component> components,
             boolean isS3Secure,
             String dataLocation,
             Supplier<String> link,
+            Supplier<String> access,
             PrintStream out) {
-        StartMessage message = new StartMessage(dataLocation, link, out);
+        StartMessage message = new StartMessage(dataLocation, link, access, out);
         List<Component> announced = new ArrayList<>();
         for (int i = 0; i < components.size(); i++) {
             boolean isLast = i == components.size() - 1;
@@ -84,6 +88,7 @@ final class StartMessage {
             if (addresses.containsKey(serverKind)) out.printf("  %-15s%s%n", name, addresses.get(serverKind));
         });
         if (!dataLocation.isEmpty()) out.printf("  %-15s%s%n", "data", dataLocation);
+        if (!access.get().isEmpty()) out.printf("  %-15s%s%n", "access", access.get());
         if (!link.get().isEmpty())
             out.println("To open the console, use this link within ten minutes:\n  " + link.get());
         out.flush();
