@@ -25,6 +25,9 @@ public final class BodyQueue implements BodyReader {
     @GuardedBy("lock")
     private final Deque<ByteBuf> pieces = new ArrayDeque<>();
 
+    /** The free space in the reader's buffer. That much is taken without delay, so it may be queued beyond the budget. */
+    private volatile int wantedBytes;
+
     @GuardedBy("lock")
     private int queuedBytes;
 
@@ -77,9 +80,10 @@ public final class BodyQueue implements BodyReader {
                 piece.release();
                 return true;
             }
-            pieces.addLast(piece);
-            queuedBytes += piece.readableBytes();
-            budget.acquired(piece.readableBytes());
+            ByteBuf queued = budget.isExceeded() ? compact(piece) : piece;
+            pieces.addLast(queued);
+            queuedBytes += queued.readableBytes();
+            budget.acquired(queued.readableBytes());
             // The queue stays full until the reader calls onSpace, because the producer has paused and is waiting for
             // that call.
             if (queuedBytes >= window()) full = true;
@@ -87,6 +91,17 @@ public final class BodyQueue implements BodyReader {
             return !full;
         } finally {
             lock.unlock();
+        }
+    }
+
+    /** Copies a small fragment of a large read buffer, which would otherwise retain far more than it is charged. */
+    private static ByteBuf compact(ByteBuf piece) {
+        ByteBuf whole = piece.unwrap() == null ? piece : piece.unwrap();
+        if (piece.readableBytes() >= whole.capacity() / 2) return piece;
+        try {
+            return piece.copy();
+        } finally {
+            piece.release();
         }
     }
 
@@ -137,8 +152,10 @@ public final class BodyQueue implements BodyReader {
         int moved;
         lock.lock();
         try {
+            wantedBytes = target.remaining();
             if (!await()) return END;
             moved = move(target);
+            wantedBytes = target.remaining();
             queuedBytes -= moved;
             budget.released(moved);
             hasSpace = full && queuedBytes <= window() / 2;
@@ -189,8 +206,9 @@ public final class BodyQueue implements BodyReader {
         return target.position() - start;
     }
 
-    private int window() {
-        return budget.isExceeded() ? Math.min(BufferBudget.SMALL_BYTES, windowBytes) : windowBytes;
+    /** Returns how many bytes may be queued. */
+    int window() {
+        return Math.min(windowBytes, Math.max(budget.allowance(), wantedBytes));
     }
 
     @GuardedBy("lock")

@@ -10,6 +10,9 @@ final class BufferBudget {
     /** Per-connection buffer size while the limit is exceeded. */
     static final int SMALL_BYTES = 16 << 10;
 
+    /** Per-connection buffer size while twice the limit is exceeded, which takes thousands of connections. */
+    private static final int TINY_BYTES = 2 << 10;
+
     private final long limitBytes;
     private final AtomicLong heldBytes = new AtomicLong();
 
@@ -23,6 +26,13 @@ final class BufferBudget {
 
     void released(long bytes) {
         heldBytes.addAndGet(-bytes);
+    }
+
+    /** Returns how much a connection may buffer beyond what its reader is waiting for. */
+    int allowance() {
+        long held = heldBytes.get();
+        if (held <= limitBytes) return Integer.MAX_VALUE;
+        return held / 2 <= limitBytes ? SMALL_BYTES : TINY_BYTES;
     }
 
     boolean isExceeded() {

@@ -72,6 +72,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return decoder;
     }
 
+    /** Returns how much to read from the socket at a time. */
+    int maxReadBytes() {
+        return body.maxReadBytes();
+    }
+
     ResponseWriter writer() {
         return writer;
     }

@@ -1,5 +1,7 @@
 package dev.kelpfs.http;
 
+import dev.kelpfs.core.MemoryBudget;
+
 /**
  * Per-server limits on clients.
  *
@@ -24,8 +26,14 @@ public record HttpLimits(
         int responseWindowBytes,
         int drainBytes) {
 
+    /** The heap that a connection uses while a handler waits for its request body. */
+    private static final int CONNECTION_BYTES = 12 << 10;
+
+    private static final int MAX_CONNECTIONS =
+            (int) Math.min(MemoryBudget.CONNECTIONS.bytes() / CONNECTION_BYTES, 1_000_000);
+
     private static final HttpLimits DEFAULTS =
-            new HttpLimits(64 << 10, 64 << 10, 256, Long.MAX_VALUE, 20_000, 512 << 10, 256 << 10, 256 << 10);
+            new HttpLimits(64 << 10, 64 << 10, 256, Long.MAX_VALUE, MAX_CONNECTIONS, 512 << 10, 256 << 10, 256 << 10);
 
     public HttpLimits {
         positive(maxUriBytes, "maxUriBytes");
@@ -39,8 +47,8 @@ public record HttpLimits(
     }
 
     /**
-     * Returns the defaults: 64 KiB each for the request line and headers, 256 headers, unlimited body size, 20,000
-     * connections, 512 KiB request and 256 KiB response windows, and a 256 KiB drain limit.
+     * Returns the defaults: 64 KiB each for the request line and headers, 256 headers, unlimited body size, as many
+     * connections as {@link MemoryBudget#CONNECTIONS} allows, 512 KiB request and 256 KiB response windows, and a 256 KiB drain limit.
      */
     public static HttpLimits defaults() {
         return DEFAULTS;

@@ -1,5 +1,6 @@
 package dev.kelpfs.http;
 
+import dev.kelpfs.core.MemoryBudget;
 import dev.kelpfs.core.Ticker;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -40,17 +41,9 @@ public final class HttpRuntime implements AutoCloseable {
     private static final int NORMAL_CACHED = 32;
     private static final int CLOSE_SECONDS = 5;
 
-    /**
-     * Memory budget for streamed request bodies; streamed responses have a separate budget of the same size. Each is an
-     * eighth of a server's direct memory.
-     */
-    private static final long WINDOW_BYTES = 64 << 20;
-
-    private static final long COLLECTED_BYTES = 32 << 20;
-
-    private final BufferBudget requestWindows = new BufferBudget(WINDOW_BYTES);
-    private final BufferBudget collectedBodies = new BufferBudget(COLLECTED_BYTES);
-    private final BufferBudget responseWindows = new BufferBudget(WINDOW_BYTES);
+    private final BufferBudget requestWindows = new BufferBudget(MemoryBudget.REQUEST_WINDOWS.bytes());
+    private final BufferBudget collectedBodies = new BufferBudget(MemoryBudget.COLLECTED_BODIES.bytes());
+    private final BufferBudget responseWindows = new BufferBudget(MemoryBudget.RESPONSE_WINDOWS.bytes());
     private final EventLoopGroup loops;
     private final boolean epoll;
     private final PooledByteBufAllocator allocator;

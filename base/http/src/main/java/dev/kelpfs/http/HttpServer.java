@@ -190,6 +190,7 @@ public final class HttpServer implements AutoCloseable {
         }
         tls.ifPresent(layer -> layer.accept(channel));
         Connection connection = new Connection(serverContext, serverContext.loopState(channel.eventLoop()));
+        channel.config().setRecvByteBufAllocator(new LimitedReads(connection::maxReadBytes));
         channel.pipeline().addLast(connection.decoder(), connection);
     }
 

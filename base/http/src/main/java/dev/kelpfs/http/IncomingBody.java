@@ -80,6 +80,10 @@ final class IncomingBody {
         return !broken && (declaredBytes < 0 || declaredBytes - receivedBytes <= drainBytes);
     }
 
+    int maxReadBytes() {
+        return mode == Mode.STREAMING && queue != null ? queue.window() : Integer.MAX_VALUE;
+    }
+
     long receivedBytes() {
         return receivedBytes;
     }

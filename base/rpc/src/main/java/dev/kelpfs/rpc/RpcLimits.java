@@ -3,8 +3,6 @@ package dev.kelpfs.rpc;
 /** Limits for clients and servers. Source: docs/protocol/master.md, gRPC transport. */
 final class RpcLimits {
     static final int MAX_MESSAGE_BYTES = 1 << 30;
-    /** Fraction of the heap reserved for inbound messages, expressed as a divisor. */
-    static final int MESSAGE_HEAP_DIVISOR = 4;
 
     static final int SLOW_MESSAGE_CHECK_SECONDS = 10;
     static final int SLOW_MESSAGE_GRACE_SECONDS = 30;

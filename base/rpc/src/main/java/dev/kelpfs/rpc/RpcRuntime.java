@@ -1,5 +1,6 @@
 package dev.kelpfs.rpc;
 
+import dev.kelpfs.core.MemoryBudget;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
@@ -65,7 +66,7 @@ public final class RpcRuntime implements AutoCloseable {
      *     task
      */
     public static RpcRuntime start(int loopThreads, Executor handlers) {
-        return start(loopThreads, handlers, Runtime.getRuntime().maxMemory() / RpcLimits.MESSAGE_HEAP_DIVISOR);
+        return start(loopThreads, handlers, MemoryBudget.RPC_MESSAGES.bytes());
     }
 
     /**

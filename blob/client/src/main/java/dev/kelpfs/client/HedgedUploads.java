@@ -1,5 +1,6 @@
 package dev.kelpfs.client;
 
+import dev.kelpfs.core.MemoryBudget;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -28,8 +29,7 @@ final class HedgedUploads implements AutoCloseable {
     /** Abandoned writes keep their data in memory. The budget for that is counted in units of this size. */
     private static final int BUDGET_UNIT_BYTES = 64 << 10;
 
-    private static final int BUDGET_UNITS =
-            (int) (Math.min(Runtime.getRuntime().maxMemory() / 4, 1L << 30) / BUDGET_UNIT_BYTES);
+    private static final int BUDGET_UNITS = (int) (MemoryBudget.ABANDONED_WRITES.bytes() / BUDGET_UNIT_BYTES);
 
     private static final Duration MAX_SEARCH_INTERVAL = Duration.ofSeconds(1);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);

@@ -3,6 +3,7 @@ package dev.kelpfs.volume;
 import static dev.kelpfs.flags.Setting.mebibytes;
 import static dev.kelpfs.flags.Setting.parsedBy;
 
+import dev.kelpfs.core.MemoryBudget;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.KnownKey;
 import dev.kelpfs.core.config.TierBackend;
@@ -29,7 +30,6 @@ public final class VolumeServerConfig extends ServerConfig<VolumeServerConfig> {
     private static final SettingTable TABLE = new SettingTable();
     private static final int DEFAULT_PORT = 8080;
     private static final int MAX_SECONDS = 1 << 24;
-    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
     /** A record's body length, which includes the metadata, is stored as a signed 32-bit integer. */
     private static final int MAX_FILE_MEBIBYTES = 2046;
@@ -76,13 +76,13 @@ public final class VolumeServerConfig extends ServerConfig<VolumeServerConfig> {
     public static final Setting<Duration> IDLE_TIMEOUT = TABLE.value(Duration.ofSeconds(30));
 
     /** Memory for the bodies of all in-flight uploads; when it is exhausted, uploads wait and then get 503. */
-    public static final Setting<Long> BODY_MEMORY_BYTES = TABLE.value(256L << 20);
+    public static final Setting<Long> BODY_MEMORY_BYTES = TABLE.value(MemoryBudget.UPLOAD_BODIES.bytes());
 
     /** Heap for all images being transformed or sent; reads wait for it for {@link #DOWNLOAD_WAIT} and then get 503. */
-    public static final Setting<Long> IMAGE_MEMORY_BYTES = TABLE.value(HEAP_BYTES / 4);
+    public static final Setting<Long> IMAGE_MEMORY_BYTES = TABLE.value(MemoryBudget.IMAGES.bytes());
 
     /** Heap for the manifests of all chunked files being sent; when it is exhausted, reads get 503. */
-    public static final Setting<Long> MANIFEST_MEMORY_BYTES = TABLE.value(HEAP_BYTES / 8);
+    public static final Setting<Long> MANIFEST_MEMORY_BYTES = TABLE.value(MemoryBudget.MANIFESTS.bytes());
 
     /** Whether the servers of other disks use the same event loops, which a frozen disk must then never block. */
     public static final Setting<Boolean> SHARES_EVENT_LOOPS = TABLE.value(false);

@@ -1,5 +1,6 @@
 package dev.kelpfs.volume;
 
+import dev.kelpfs.core.MemoryBudget;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.disk.probe.DiskWatchdog;
 import dev.kelpfs.http.HttpServer;
@@ -299,7 +300,10 @@ final class VolumeServerParts {
                                 && !config.get(VolumeServerConfig.SHARES_EVENT_LOOPS)),
                 new FileServices.Access(access.whiteList(), access.volumeWrites(), access.volumeReads()),
                 new FileServices.Limits(
-                        config.get(VolumeServerConfig.FILE_LIMIT_BYTES),
+                        // A body that exceeds the budget runs alone, and must still fit in direct memory.
+                        Math.min(
+                                config.get(VolumeServerConfig.FILE_LIMIT_BYTES),
+                                MemoryBudget.UPLOAD_BODIES.bytes() * 3 / 2),
                         config.get(VolumeServerConfig.BODY_MEMORY_BYTES),
                         new FileServices.Transfers(
                                 config.get(VolumeServerConfig.CONCURRENT_UPLOAD_BYTES),

@@ -1,70 +1,52 @@
 package dev.kelpfs.chunks;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * Buffers the bytes of one chunk as they arrive. The buffer grows on demand, so a slow stream uses little memory; if no
- * memory is available, the chunk ends early and is smaller. Not thread-safe. Close the buffer once the chunk is stored.
+ * The bytes of one chunk, and the memory that is reserved for them. {@link ChunkSplitter} fills it; afterwards it may be
+ * read by several threads. Close it once the chunk is stored and hashed.
  */
 final class ChunkBuffer implements AutoCloseable {
-    private static final int INITIAL_BYTES = 64 << 10;
-    private static final int GROWTH_FACTOR = 8;
+    final ChunkMemory.Reservation small;
+    final ChunkMemory.Reservation large;
+    private final ChunkMemory memory;
+    private final int chunkBytes;
 
-    private final int maxBytes;
-    private final ChunkMemory.Reservation reservation;
-    private byte[] bytes;
-    private int length;
+    byte[] bytes = new byte[0];
+    int length;
 
-    /**
-     * Creates a buffer, blocking until memory is available.
-     *
-     * @param maxBytes the maximum chunk size
-     * @param expectedBytes the remaining stream length, or -1 if unknown
-     */
-    ChunkBuffer(ChunkMemory memory, int maxBytes, long expectedBytes) throws IOException {
-        this.maxBytes = maxBytes;
-        // Allocate one extra byte so that end of stream is detected without growing.
-        long first = expectedBytes < 0 ? INITIAL_BYTES : Math.min(INITIAL_BYTES, expectedBytes + 1);
-        int initialBytes = (int) Math.min(maxBytes, first);
-        this.reservation = memory.acquire(initialBytes);
-        this.bytes = new byte[initialBytes];
+    private volatile boolean isReusable;
+
+    ChunkBuffer(ChunkMemory memory, int chunkBytes) {
+        this.memory = memory;
+        this.chunkBytes = chunkBytes;
+        this.small = memory.emptySmallReservation();
+        this.large = memory.emptyReservation();
     }
 
-    /**
-     * Reads until the chunk is complete.
-     *
-     * @return true if the stream has ended
-     */
-    boolean fill(InputStream in) throws IOException {
-        while (length < bytes.length || grow()) {
-            int count = in.read(bytes, length, bytes.length - length);
-            if (count < 0) return true;
-            length += count;
+    /** Moves the bytes to an array of another size, which is at least their length. */
+    void resize(int capacity) {
+        if (capacity == bytes.length) return;
+        byte[] old = bytes;
+        if (capacity == chunkBytes) {
+            bytes = memory.allocate(capacity);
+            System.arraycopy(old, 0, bytes, 0, length);
+        } else {
+            bytes = Arrays.copyOf(old, capacity);
         }
-        return false;
+        if (old.length == chunkBytes) memory.recycle(old);
     }
 
-    int length() {
-        return length;
-    }
-
-    /** Returns the bytes read so far, which must not be modified. */
-    byte[] content() {
-        if (length < bytes.length) bytes = Arrays.copyOf(bytes, length);
-        return bytes;
+    /** Records that no write will read the bytes again, not even an abandoned one. */
+    void markReusable() {
+        isReusable = true;
     }
 
     @Override
     public void close() {
-        reservation.close();
-    }
-
-    private boolean grow() {
-        int larger = (int) Math.min(maxBytes, (long) bytes.length * GROWTH_FACTOR);
-        if (larger == bytes.length || !reservation.tryGrow(larger)) return false;
-        bytes = Arrays.copyOf(bytes, larger);
-        return true;
+        if (isReusable && bytes.length == chunkBytes) memory.recycle(bytes);
+        isReusable = false;
+        small.close();
+        large.close();
     }
 }

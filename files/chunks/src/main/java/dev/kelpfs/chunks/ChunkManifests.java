@@ -179,7 +179,7 @@ public final class ChunkManifests {
                 || chunks.stream().anyMatch(chunk -> !chunk.getCipherKey().isEmpty());
         WritePlan manifestPlan =
                 plan.withFormat(new WritePlan.Format(format.chunkBytes(), format.mime(), isEncrypted, format.synced()));
-        return writer.store(manifest.build().toByteArray(), Optional.of(new byte[0]), 0, manifestPlan).toBuilder()
+        return writer.store(manifest.build().toByteArray(), () -> {}, () -> new byte[0], 0, manifestPlan).toBuilder()
                 .setIsChunkManifest(true)
                 .setOffset(start)
                 .setSize(end - start)

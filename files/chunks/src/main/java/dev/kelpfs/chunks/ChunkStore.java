@@ -20,8 +20,15 @@ public interface ChunkStore {
      * @param bytes must not be modified until {@link ChunkStore#put} returns; an abandoned write may read them later
      * @param gzipped whether the bytes are gzipped; readers get the uncompressed content
      * @param synced whether all replicas must sync the chunk before it is acknowledged
+     * @param whenUnused lets the owner reuse the bytes; a store may run it before {@link ChunkStore#put} returns, if it
+     *     is certain that nothing will read them again
      */
-    record StoredForm(byte[] bytes, boolean gzipped, boolean synced) {}
+    record StoredForm(byte[] bytes, boolean gzipped, boolean synced, Runnable whenUnused) {
+        /** Creates a chunk whose bytes are never reused. */
+        public StoredForm(byte[] bytes, boolean gzipped, boolean synced) {
+            this(bytes, gzipped, synced, () -> {});
+        }
+    }
 
     /**
      * Stores a chunk under a new id.

@@ -11,18 +11,21 @@ import java.io.UncheckedIOException;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 
 /**
  * Uploads one stream as chunks. The calling thread reads the stream and stores the last chunk, while background threads
- * store the earlier chunks. Single-use and not thread-safe.
+ * hash the stream and store the earlier chunks. Single-use and not thread-safe.
  */
 final class ChunkUpload {
     private static final int MAX_PARALLEL_CHUNKS = 4;
+
+    /** A smaller chunk is hashed without a handoff, which would cost more than it saves. */
+    private static final int MIN_OVERLAPPED_BYTES = 1 << 20;
 
     private final ChunkWriter writer;
     private final ChunkMemory memory;
@@ -32,6 +35,9 @@ final class ChunkUpload {
     private final List<CompletableFuture<FileChunk>> chunks = new ArrayList<>();
     private final MessageDigest md5 = Md5.start();
     private long bytes;
+
+    /** Completes with the digest of the chunks read so far. Each chunk is hashed when this has completed for the previous one. */
+    private CompletableFuture<byte[]> hashed = CompletableFuture.completedFuture(new byte[0]);
     /** Set when a chunk fails to store, which stops further reading. */
     private volatile boolean failed;
 
@@ -44,8 +50,8 @@ final class ChunkUpload {
 
     WrittenContent run(InputStream in) throws IOException {
         try {
-            boolean ended = false;
-            while (!ended && !failed) ended = storeNext(in);
+            ChunkSplitter splitter = new ChunkSplitter(in, memory, plan.format().chunkBytes(), plan.expectedBytes());
+            while (!splitter.hasEnded() && !failed) store(splitter.next(), splitter.hasEnded());
             List<FileChunk> stored = new ArrayList<>(chunks.size());
             for (CompletableFuture<FileChunk> chunk : chunks) stored.add(await(chunk));
             return new WrittenContent(stored, bytes, ByteString.copyFrom(md5.digest()));
@@ -55,56 +61,62 @@ final class ChunkUpload {
         }
     }
 
-    /**
-     * Reads and stores the next chunk.
-     *
-     * @return true if the stream has ended
-     */
-    private boolean storeNext(InputStream in) throws IOException {
-        long remaining = plan.expectedBytes() < 0 ? -1 : Math.max(0, plan.expectedBytes() - bytes);
-        ChunkBuffer buffer = new ChunkBuffer(memory, plan.format().chunkBytes(), remaining);
-        boolean handedOver = false;
-        try {
-            boolean ended = buffer.fill(in);
-            if (buffer.length() == 0) return ended;
-            long offset = plan.offset() + bytes;
-            bytes += buffer.length();
-            md5.update(buffer.content());
-            // For the first chunk, reuse the running MD5 of the stream, which at this point equals the chunk's MD5.
-            Optional<byte[]> digest = chunks.isEmpty() ? Optional.of(digestSoFar()) : Optional.empty();
-            if (ended) {
-                chunks.add(CompletableFuture.completedFuture(writer.store(buffer.content(), digest, offset, plan)));
-                return true;
-            }
-            acquirePermit();
-            chunks.add(CompletableFuture.supplyAsync(() -> store(buffer, digest, offset), threads));
-            handedOver = true;
-            return false;
-        } finally {
-            if (!handedOver) buffer.close();
+    /** Starts to store a chunk, and closes the buffer when that is done. */
+    private void store(ChunkBuffer buffer, boolean isLast) throws IOException {
+        if (buffer.length == 0) {
+            buffer.close();
+            return;
         }
+        ChunkMemory.Reservation write = awaitTurn(buffer);
+        long offset = plan.offset() + bytes;
+        bytes += buffer.length;
+        boolean isFirst = chunks.isEmpty();
+        boolean isSmall = buffer.length < MIN_OVERLAPPED_BYTES;
+        CompletableFuture<byte[]> digest =
+                hashed.thenApplyAsync(previous -> hash(buffer), isSmall ? Runnable::run : threads);
+        hashed = digest;
+        // For the first chunk, the digest of the stream so far is the chunk's own.
+        Supplier<byte[]> tag = isFirst || plan.runningDigests() ? digest::join : () -> Md5.of(buffer.bytes);
+        CompletableFuture<FileChunk> stored = storeOn(buffer, offset, tag, isLast ? Runnable::run : threads);
+        chunks.add(CompletableFuture.allOf(digest, stored)
+                .whenComplete((done, failure) -> {
+                    if (failure != null) failed = true;
+                    buffer.close();
+                    write.close();
+                    permits.release();
+                })
+                .thenCompose(done -> stored));
     }
 
-    private FileChunk store(ChunkBuffer buffer, Optional<byte[]> md5, long offset) {
-        try (buffer) {
-            return writer.store(buffer.content(), md5, offset, plan);
-        } catch (IOException e) {
-            failed = true;
-            throw new UncheckedIOException(e);
-        } finally {
-            permits.release();
-        }
-    }
-
-    private void acquirePermit() throws InterruptedIOException {
+    /** Waits until both the stream and the process may store another chunk. Closes the buffer on failure. */
+    private ChunkMemory.Reservation awaitTurn(ChunkBuffer buffer) throws InterruptedIOException {
         try {
             permits.acquire();
-        } catch (InterruptedException e) {
+            return memory.acquireWrite();
+        } catch (InterruptedException | InterruptedIOException e) {
+            buffer.close();
             throw Interrupts.asIoException("upload interrupted");
         }
     }
 
-    private byte[] digestSoFar() {
+    private CompletableFuture<FileChunk> storeOn(
+            ChunkBuffer buffer, long offset, Supplier<byte[]> tag, Executor thread) {
+        // Unlike supplyAsync, this reports an executor that has been shut down through the future.
+        return CompletableFuture.completedFuture(buffer)
+                .thenApplyAsync(
+                        ready -> {
+                            try {
+                                return writer.store(buffer.bytes, buffer::markReusable, tag, offset, plan);
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        },
+                        thread);
+    }
+
+    /** Adds a chunk to the digest of the stream, and returns the digest so far. */
+    private byte[] hash(ChunkBuffer buffer) {
+        md5.update(buffer.bytes);
         try {
             return ((MessageDigest) md5.clone()).digest();
         } catch (CloneNotSupportedException e) {
@@ -117,6 +129,7 @@ final class ChunkUpload {
             return chunk.join();
         } catch (CompletionException e) {
             if (e.getCause() instanceof UncheckedIOException notStored) throw notStored.getCause();
+            if (e.getCause() instanceof RuntimeException unexpected) throw unexpected;
             throw e;
         }
     }

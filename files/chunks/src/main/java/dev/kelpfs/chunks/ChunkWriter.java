@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Stores streams as chunks. Several chunks of a stream are uploaded in parallel, and all streams share one memory
@@ -67,11 +68,17 @@ public final class ChunkWriter {
      * @param content must not be modified until this method returns
      */
     public FileChunk write(byte[] content, WritePlan plan) throws IOException {
-        return store(content, Optional.empty(), plan.offset(), plan);
+        return store(content, () -> {}, () -> Md5.of(content), plan.offset(), plan);
     }
 
-    /** Stores bytes as one chunk. */
-    FileChunk store(byte[] content, Optional<byte[]> md5, long offset, WritePlan plan) throws IOException {
+    /**
+     * Stores bytes as one chunk.
+     *
+     * @param whenUnused see {@link ChunkStore.StoredForm#whenUnused}
+     * @param md5 supplies the chunk's digest once the chunk is stored
+     */
+    FileChunk store(byte[] content, Runnable whenUnused, Supplier<byte[]> md5, long offset, WritePlan plan)
+            throws IOException {
         WritePlan.Format format = plan.format();
         byte[] stored = content;
         Optional<byte[]> compressed = Compression.compress(content, format.mime());
@@ -85,18 +92,19 @@ public final class ChunkWriter {
             byte[] key = ChunkCipher.newKey(random);
             stored = ChunkCipher.encrypt(stored, key, random);
             chunk.setCipherKey(ByteString.copyFrom(key));
-        } else {
-            byte[] digest = md5.orElseGet(() -> Md5.of(content));
-            chunk.setETag(Base64.getEncoder().encodeToString(digest));
         }
         boolean gzipped = compressed.isPresent() && !format.encrypted();
-        ChunkStore.StoredForm form = new ChunkStore.StoredForm(stored, gzipped, format.synced());
+        ChunkStore.StoredForm form = new ChunkStore.StoredForm(stored, gzipped, format.synced(), whenUnused);
         Optional<FileId> id = format.encrypted()
                 ? Optional.of(store.put(form, plan.placement()))
                 : store.putPlaintext(form, plan.placement());
-        if (id.isPresent()) return chunk.setFileId(id.get().toString()).build();
+        if (id.isPresent()) {
+            if (!format.encrypted()) chunk.setETag(Base64.getEncoder().encodeToString(md5.get()));
+            return chunk.setFileId(id.get().toString()).build();
+        }
         return store(
                 content,
+                whenUnused,
                 md5,
                 offset,
                 plan.withFormat(new WritePlan.Format(format.chunkBytes(), format.mime(), true, format.synced())));

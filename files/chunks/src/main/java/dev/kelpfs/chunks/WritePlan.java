@@ -13,9 +13,17 @@ import dev.kelpfs.client.Placement;
  * @param inlineBelowBytes streams shorter than this are returned for inlining in the entry instead of being stored; 0
  *     disables inlining
  * @param format chunk size and encoding
+ * @param runningDigests whether each chunk is tagged with the digest of the stream up to the chunk's end instead of its
+ *     own, which saves hashing the stream twice
  */
 public record WritePlan(
-        Placement placement, long offset, long modifiedTsNs, long expectedBytes, int inlineBelowBytes, Format format) {
+        Placement placement,
+        long offset,
+        long modifiedTsNs,
+        long expectedBytes,
+        int inlineBelowBytes,
+        Format format,
+        boolean runningDigests) {
     /**
      * Chunk size and encoding.
      *
@@ -40,22 +48,28 @@ public record WritePlan(
 
     /** Returns a plan for a whole file of unknown length, with 4 MiB chunks. */
     public static WritePlan of(Placement placement, long modifiedTsNs) {
-        return new WritePlan(placement, 0, modifiedTsNs, -1, 0, Format.DEFAULT);
+        return new WritePlan(placement, 0, modifiedTsNs, -1, 0, Format.DEFAULT, false);
     }
 
     public WritePlan at(long newOffset) {
-        return new WritePlan(placement, newOffset, modifiedTsNs, expectedBytes, inlineBelowBytes, format);
+        return new WritePlan(
+                placement, newOffset, modifiedTsNs, expectedBytes, inlineBelowBytes, format, runningDigests);
     }
 
     public WritePlan expecting(long bytes) {
-        return new WritePlan(placement, offset, modifiedTsNs, bytes, inlineBelowBytes, format);
+        return new WritePlan(placement, offset, modifiedTsNs, bytes, inlineBelowBytes, format, runningDigests);
     }
 
     public WritePlan withFormat(Format newFormat) {
-        return new WritePlan(placement, offset, modifiedTsNs, expectedBytes, inlineBelowBytes, newFormat);
+        return new WritePlan(
+                placement, offset, modifiedTsNs, expectedBytes, inlineBelowBytes, newFormat, runningDigests);
+    }
+
+    public WritePlan withRunningDigests(boolean running) {
+        return new WritePlan(placement, offset, modifiedTsNs, expectedBytes, inlineBelowBytes, format, running);
     }
 
     public WritePlan inliningBelow(int bytes) {
-        return new WritePlan(placement, offset, modifiedTsNs, expectedBytes, bytes, format);
+        return new WritePlan(placement, offset, modifiedTsNs, expectedBytes, bytes, format, runningDigests);
     }
 }

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param chunkBytes the maximum chunk size, or 0 if unspecified
  * @param inlining whether the content may be stored in the entry
  * @param encrypted whether each chunk gets a key of its own, even if the settings do not call for that
+ * @param runningDigests see {@link WritePlan#runningDigests}
  */
 public record WriteSpec(
         String mime,
@@ -33,7 +34,8 @@ public record WriteSpec(
         Optional<Boolean> synced,
         int chunkBytes,
         Inlining inlining,
-        boolean encrypted) {
+        boolean encrypted,
+        boolean runningDigests) {
     /** Media type for data that must never be compressed, because it may be read in ranges or is encrypted. */
     public static final String NOT_COMPRESSED = "application/x-uncompressed";
     /** Maximum size of inline content. Kept small because an entry is always read and written in full. */
@@ -77,22 +79,63 @@ public record WriteSpec(
      */
     public static WriteSpec of(String mime, long expectedBytes) {
         return new WriteSpec(
-                mime, expectedBytes, 0, 0, Place.ANY, Optional.empty(), Optional.empty(), 0, Inlining.NONE, false);
+                mime,
+                expectedBytes,
+                0,
+                0,
+                Place.ANY,
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                Inlining.NONE,
+                false,
+                false);
     }
 
     /** Returns a copy for content that starts at the given file offset. */
     public WriteSpec at(long start) {
         return new WriteSpec(
-                mime, expectedBytes, start, modifiedNanos, place, ttl, synced, chunkBytes, inlining, encrypted);
+                mime,
+                expectedBytes,
+                start,
+                modifiedNanos,
+                place,
+                ttl,
+                synced,
+                chunkBytes,
+                inlining,
+                encrypted,
+                runningDigests);
     }
 
     public WriteSpec modified(long nanos) {
-        return new WriteSpec(mime, expectedBytes, offset, nanos, place, ttl, synced, chunkBytes, inlining, encrypted);
+        return new WriteSpec(
+                mime,
+                expectedBytes,
+                offset,
+                nanos,
+                place,
+                ttl,
+                synced,
+                chunkBytes,
+                inlining,
+                encrypted,
+                runningDigests);
     }
 
     public WriteSpec placed(Place value) {
         return new WriteSpec(
-                mime, expectedBytes, offset, modifiedNanos, value, ttl, synced, chunkBytes, inlining, encrypted);
+                mime,
+                expectedBytes,
+                offset,
+                modifiedNanos,
+                value,
+                ttl,
+                synced,
+                chunkBytes,
+                inlining,
+                encrypted,
+                runningDigests);
     }
 
     public WriteSpec withTtl(Ttl time) {
@@ -106,22 +149,58 @@ public record WriteSpec(
                 synced,
                 chunkBytes,
                 inlining,
-                encrypted);
+                encrypted,
+                runningDigests);
     }
 
     public WriteSpec withSync(Optional<Boolean> value) {
         return new WriteSpec(
-                mime, expectedBytes, offset, modifiedNanos, place, ttl, value, chunkBytes, inlining, encrypted);
+                mime,
+                expectedBytes,
+                offset,
+                modifiedNanos,
+                place,
+                ttl,
+                value,
+                chunkBytes,
+                inlining,
+                encrypted,
+                runningDigests);
     }
 
     public WriteSpec withChunksOf(int bytes) {
         return new WriteSpec(
-                mime, expectedBytes, offset, modifiedNanos, place, ttl, synced, bytes, inlining, encrypted);
+                mime,
+                expectedBytes,
+                offset,
+                modifiedNanos,
+                place,
+                ttl,
+                synced,
+                bytes,
+                inlining,
+                encrypted,
+                runningDigests);
+    }
+
+    public WriteSpec withRunningDigests() {
+        return new WriteSpec(
+                mime, expectedBytes, offset, modifiedNanos, place, ttl, synced, chunkBytes, inlining, encrypted, true);
     }
 
     public WriteSpec with(Inlining value) {
         return new WriteSpec(
-                mime, expectedBytes, offset, modifiedNanos, place, ttl, synced, chunkBytes, value, encrypted);
+                mime,
+                expectedBytes,
+                offset,
+                modifiedNanos,
+                place,
+                ttl,
+                synced,
+                chunkBytes,
+                value,
+                encrypted,
+                runningDigests);
     }
 
     /** Returns a copy for new data in a file, which must not reach a volume server in the clear if the file is encrypted. */
@@ -129,6 +208,16 @@ public record WriteSpec(
         // An empty object has no encrypted content yet, but what is added to it gets its encryption.
         if (!EntryContent.isConfidential(file) && ContentAttributes.encryption(file) == SSEType.NONE) return this;
         return new WriteSpec(
-                mime, expectedBytes, offset, modifiedNanos, place, ttl, synced, chunkBytes, inlining, true);
+                mime,
+                expectedBytes,
+                offset,
+                modifiedNanos,
+                place,
+                ttl,
+                synced,
+                chunkBytes,
+                inlining,
+                true,
+                runningDigests);
     }
 }

@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -162,15 +164,93 @@ class ChunksRoundTripTest {
     }
 
     @Test
-    void usesSmallerChunksUnderMemoryPressure() throws IOException {
-        byte[] content = new Seed(5).bytes(900_000);
-        ChunkMemory.Reservation reserved = memory.acquire(800_000);
-
-        WrittenContent written = write(content, 0, new Format(900_000, "", false, false));
-
-        assertThat(written.chunks()).hasSizeGreaterThan(1);
+    void uploadWaitsForMemoryAndKeepsWholeChunks() throws Exception {
+        ChunkMemory scarce = new ChunkMemory(1 << 20, () -> 0);
+        byte[] content = new Seed(5).bytes(1_000_000);
+        ChunkMemory.Reservation reserved = scarce.acquire(1 << 20);
+        Future<WrittenContent> upload = threads.submit(() -> write(scarce, new ByteArrayInputStream(content)));
+        while (!reserved.isContended() && !upload.isDone()) Thread.yield();
         reserved.close();
-        assertThat(read(written.chunks(), 0, content.length)).isEqualTo(content);
+        assertThat(upload.get().chunks()).extracting(FileChunk::getSize).contains(500_000L);
+        assertThat(read(upload.get().chunks(), 0, content.length)).isEqualTo(content);
+    }
+
+    @Test
+    void slowUploadUsesSmallChunksInsteadOfWaiting() throws IOException {
+        AtomicLong nanos = new AtomicLong();
+        ChunkMemory scarce = new ChunkMemory(1 << 20, () -> nanos.addAndGet(10_000_000_000L));
+        byte[] content = new Seed(5).bytes(900_000);
+        assertThat(scarce.emptyReservation().tryGrow(1 << 20)).isTrue();
+        List<FileChunk> chunks =
+                write(scarce, new ByteArrayInputStream(content)).chunks();
+        assertThat(chunks).allMatch(chunk -> chunk.getSize() <= 64 << 10);
+        assertThat(read(chunks, 0, content.length)).isEqualTo(content);
+    }
+
+    @Test
+    void fastUploadGetsWholeChunksWhileSlowOnesHoldAllSmallBuffers() throws IOException {
+        ChunkMemory scarce = new ChunkMemory(1 << 20, () -> 0);
+        assertThat(scarce.emptySmallReservation().tryGrow(1 << 20)).isTrue();
+        byte[] content = new Seed(5).bytes(1_000_000);
+        List<FileChunk> chunks =
+                write(scarce, new ByteArrayInputStream(content)).chunks();
+        assertThat(chunks).extracting(FileChunk::getSize).contains(500_000L);
+        assertThat(read(chunks, 0, content.length)).isEqualTo(content);
+    }
+
+    @Test
+    void uploadThatSlowsDownGivesWayAtACipherBlock() throws Exception {
+        AtomicLong nanos = new AtomicLong();
+        ChunkMemory scarce = new ChunkMemory(1 << 20, nanos::get);
+        byte[] content = new Seed(5).bytes(400_000);
+        InputStream slowing = new ByteArrayInputStream(content) {
+            @Override
+            public synchronized int read(byte[] target, int offset, int length) {
+                if (pos > 100_000 && nanos.getAndSet(5_000_000_000L) == 0) {
+                    threads.submit(() -> {
+                        scarce.acquire(1 << 20).close();
+                        return null;
+                    });
+                    while (!scarce.emptyReservation().isContended()) Thread.yield();
+                }
+                return super.read(target, offset, Math.min(length, 1001));
+            }
+        };
+        List<FileChunk> chunks = write(scarce, slowing).chunks();
+        assertThat(chunks.get(0).getSize()).isBetween(100_000L, 103_000L);
+        assertThat(chunks).allMatch(chunk -> chunk.getOffset() % 16 == 0);
+        assertThat(read(chunks, 0, content.length)).isEqualTo(content);
+    }
+
+    @Test
+    void runningDigestsCoverTheStreamUpToEachChunk() throws IOException {
+        byte[] content = new Seed(6).bytes(5 << 20);
+        WritePlan plan = WritePlan.of(Placement.DEFAULT, 1).withFormat(new Format(2 << 20, "", false, false));
+        WrittenContent written = writer.write(new ByteArrayInputStream(content), plan.withRunningDigests(true));
+        assertThat(written.md5().toByteArray()).isEqualTo(Md5.of(content));
+        assertThat(written.chunks()).hasSize(3);
+        for (FileChunk chunk : written.chunks()) {
+            byte[] prefix = Arrays.copyOf(content, (int) (chunk.getOffset() + chunk.getSize()));
+            assertThat(Base64.getDecoder().decode(chunk.getETag())).isEqualTo(Md5.of(prefix));
+        }
+    }
+
+    @Test
+    void wrongLengthHintLosesNoData() throws IOException {
+        byte[] content = new Seed(7).bytes(3 * CHUNK);
+        for (long hint : new long[] {0, 1, CHUNK, content.length - 1, content.length + 1}) {
+            WritePlan plan = WritePlan.of(Placement.DEFAULT, 1)
+                    .withFormat(format("", false))
+                    .expecting(hint);
+            List<FileChunk> chunks =
+                    writer.write(new ByteArrayInputStream(content), plan).chunks();
+            assertThat(read(chunks, 0, content.length)).as("hint %d", hint).isEqualTo(content);
+        }
+    }
+
+    private WrittenContent write(ChunkMemory limit, InputStream in) throws IOException {
+        return new ChunkWriter(store, limit, threads, new SecureRandom())
+                .write(in, WritePlan.of(Placement.DEFAULT, 1).withFormat(new Format(500_000, "", false, false)));
     }
 
     @Test

@@ -67,7 +67,7 @@ public final class FileData implements AutoCloseable {
         this.readTokens = readTokens;
         this.filer = filer;
         this.options = options;
-        this.memory = new ChunkMemory(options.chunkMemoryBytes());
+        this.memory = new ChunkMemory(options.chunkMemoryBytes(), options.ticker());
         this.threads = threads;
     }
 
@@ -171,6 +171,7 @@ public final class FileData implements AutoCloseable {
         return WritePlan.of(placement(spec), spec.modifiedNanos() > 0 ? spec.modifiedNanos() : nowNanos())
                 .at(spec.offset())
                 .expecting(spec.expectedBytes())
+                .withRunningDigests(spec.runningDigests())
                 .inliningBelow(inlineBelowBytes(path, spec))
                 .withFormat(new WritePlan.Format(
                         chunkBytes,

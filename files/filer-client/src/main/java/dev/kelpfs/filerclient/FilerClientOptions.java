@@ -1,5 +1,6 @@
 package dev.kelpfs.filerclient;
 
+import dev.kelpfs.core.MemoryBudget;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.tls.ClientTls;
@@ -36,7 +37,7 @@ public record FilerClientOptions(
         int chunkBytes,
         boolean encryptsData,
         boolean sharesRetryTimeout) {
-    private static final long CHUNK_MEMORY_BYTES = 64 << 20;
+    private static final long CHUNK_MEMORY_BYTES = Math.min(64 << 20, MemoryBudget.CHUNKS.bytes());
     private static final Duration RESTART_GRACE_PERIOD = Duration.ofSeconds(12);
 
     public FilerClientOptions {

@@ -15,6 +15,7 @@ import dev.kelpfs.consensus.raft.RaftLeaderService;
 import dev.kelpfs.consensus.raft.RaftTransportService;
 import dev.kelpfs.consensus.raft.ReplicatedLog;
 import dev.kelpfs.core.KelpVersion;
+import dev.kelpfs.core.MemoryBudget;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.filer.http.ChunkProxy;
@@ -78,7 +79,7 @@ import java.util.function.Supplier;
 
 /** Starts filers. */
 public final class FilerServer {
-    private static final long CHUNK_MEMORY_BYTES = 64 << 20;
+
     private static final Duration RETENTION_INTERVAL = Duration.ofHours(1);
     private static final Duration LOCK_CLEANUP_INTERVAL = Duration.ofSeconds(5);
     private static final int DRAFT_CHECKS_PER_TIMEOUT = 5;
@@ -180,7 +181,7 @@ public final class FilerServer {
         // Only for the embedded store: an external database may be shared with other filers.
         if (config.get(FilerConfig.DATABASE).isEmpty())
             server.addComponent(new EmptyStoreDeregistration(namespace, members, log, environment.ticker()));
-        ChunkMemory memory = new ChunkMemory(CHUNK_MEMORY_BYTES);
+        ChunkMemory memory = new ChunkMemory(MemoryBudget.CHUNKS.bytes(), environment.ticker());
         ChunkReader reader = new ChunkReader(chunks, memory, server.threads());
         server.addComponent(rules).follow(namespace, log, reader);
         ChunkWriter writer = new ChunkWriter(chunks, memory, server.threads(), new SecureRandom());

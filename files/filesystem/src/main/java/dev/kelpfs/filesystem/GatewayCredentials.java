@@ -1,6 +1,7 @@
 package dev.kelpfs.filesystem;
 
 import dev.kelpfs.core.FileId;
+import dev.kelpfs.core.MemoryBudget;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.core.token.ClusterKey;
@@ -34,7 +35,10 @@ public final class GatewayCredentials {
 
     /** Returns the options for {@link RemoteFileTree#connect}. */
     public FilerClientOptions options(List<ServerAddress> filers) {
-        return FilerClientOptions.of(filers).withTls(tls).forServer();
+        return FilerClientOptions.of(filers)
+                .withTls(tls)
+                .withChunkMemory(MemoryBudget.CHUNKS.bytes())
+                .forServer();
     }
 
     /** Returns a token for reading a chunk, or an empty string if there is no key. */

@@ -263,7 +263,7 @@ class TroubleshootingTest {
     @Test
     void pageHasNoStaleMessages() throws IOException {
         List<Message> all = new ArrayList<>(MESSAGES);
-        for (String script : List.of("weed", "launcher/build"))
+        for (String script : List.of("weed", "launcher/build", "launcher/memory"))
             all.add(new Message(script, Files.readString(SourceTree.ROOT.resolve(script)), false));
         assertThat(ROWS.stream()
                         .filter(words -> !THIRD_PARTY_MESSAGES.contains(words)

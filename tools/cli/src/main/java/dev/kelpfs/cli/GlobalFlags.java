@@ -21,6 +21,7 @@ final class GlobalFlags {
             Flag.toggle("log_json", false, "log one JSON object per line"),
             Flag.toggle("log_compress", false, "gzip rotated log files")
                     .ignored("compression of rotated log files; they are left uncompressed"),
+            Flag.text("memory", "", "memory limit of a server, such as 512m or 4g; the default is that of its cgroup"),
             Flag.text("config_dir", "", "directory to search first for .toml files")));
 
     private GlobalFlags() {}

@@ -188,14 +188,14 @@ class LauncherIT {
         String dist = dist().toString();
         Map<String, String> young = Map.of(
                 "-Xmx2000m",
-                "200m",
+                "2[0-9][0-9]m",
                 "-Da=b -Xmx3G",
-                "307m",
-                "-Xmx512m",
+                "3[0-9][0-9]m",
+                "-Xmx160m",
                 "20m",
                 "-Xmx2000000k",
                 "20m",
-                "-Xmx4g -Xmx256m",
+                "-Xmx4g -Xmx128m",
                 "20m",
                 "-Xmx08g",
                 "20m",
@@ -204,7 +204,7 @@ class LauncherIT {
                 "-Xmx99999999999999999999m",
                 "20m");
         for (Map.Entry<String, String> each : young.entrySet()) {
-            String flags = run(Map.of("KELP_DIST", dist, "KELP_JAVA_OPTS", each.getKey()), "master")
+            String flags = run(Map.of("KELP_DIST", dist, "KELP_JAVA_OPTS", each.getKey()), "-memory=384m", "master")
                     .output();
             assertThat(flags)
                     .as(each.getKey())
@@ -216,6 +216,64 @@ class LauncherIT {
         assertThat(run(Map.of("KELP_DIST", dist)).output())
                 .as("without a command")
                 .contains("arg dev.kelpfs.cli.Main");
+    }
+
+    @Test
+    void sizesServersFromTheMemoryLimit() throws Exception {
+        String dist = dist().toString();
+        assertThat(run(Map.of("KELP_DIST", dist, "KELP_MEMORY", "384Mi"), "mini")
+                        .output())
+                .contains("arg -Xmx176m", "arg -XX:MaxDirectMemorySize=56m", "arg -Dkelp.memory.store=16");
+        assertThat(run(Map.of("KELP_DIST", dist, "KELP_MEMORY", "384Mi"), "-memory", "484m", "mini")
+                        .output())
+                .contains("arg -Xmx206m", "arg -XX:MaxDirectMemorySize=86m", "arg -Dkelp.memory.store=26");
+
+        Result tooSmall = run(Map.of("KELP_DIST", dist), "-memory=256m", "server");
+        assertThat(tooSmall.code()).isEqualTo(1);
+        assertThat(tooSmall.output()).contains("at least 384 MiB of memory, but -memory or KELP_MEMORY allows 256 MiB");
+        assertThat(run(Map.of("KELP_DIST", dist), "-memory=much", "server").output())
+                .contains("must be a size such as");
+        assertThat(run(Map.of("KELP_DIST", dist, "KELP_MEMORY", "64m"), "shell").code())
+                .isZero();
+    }
+
+    @Test
+    void findsTheLowestLimitOfTheCgroups() throws Exception {
+        machineFile("proc/meminfo", "MemTotal: 67108864 kB");
+        assertThat(memoryLimit("")).isEqualTo("16384 the machine");
+
+        machineFile("proc/self/cgroup", "4:memory:/docker/abc\n3:cpu,cpuacct:/");
+        machineFile("sys/fs/cgroup/memory/memory.limit_in_bytes", "9223372036854771712");
+        assertThat(memoryLimit("")).isEqualTo("16384 the machine");
+        machineFile("sys/fs/cgroup/memory/memory.limit_in_bytes", "536870912");
+        assertThat(memoryLimit("")).isEqualTo("512 the cgroup");
+
+        machineFile("proc/self/cgroup", "0::/pod/container");
+        machineFile("sys/fs/cgroup/pod/container/memory.max", "max");
+        machineFile("sys/fs/cgroup/pod/memory.max", "34359738368");
+        assertThat(memoryLimit("")).isEqualTo("32768 the cgroup");
+        assertThat(memoryLimit("1g")).isEqualTo("1024 -memory or KELP_MEMORY");
+        assertThat(memoryLimit("40g")).isEqualTo("32768 the cgroup");
+    }
+
+    private void machineFile(String name, String text) throws IOException {
+        Path file = directory.resolve("machine").resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text + "\n");
+    }
+
+    private String memoryLimit(String configured) throws Exception {
+        String script = ". \"$0\"; find_memory \"$1\" \"$2\"; echo $memory $memory_origin";
+        Process shell = new ProcessBuilder(
+                        "sh",
+                        "-uc",
+                        script,
+                        root.resolve("launcher/memory").toString(),
+                        configured,
+                        directory.resolve("machine").toString())
+                .redirectErrorStream(true)
+                .start();
+        return new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     }
 
     @Test

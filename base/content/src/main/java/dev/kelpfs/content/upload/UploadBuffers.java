@@ -122,7 +122,7 @@ public final class UploadBuffers implements AutoCloseable {
         return new HttpException(
                 400,
                 "file over the limited " + limitBytes + " bytes; split it, or raise"
-                        + " -fileSizeLimitMB (-volume.fileSizeLimitMB of weed server)");
+                        + " -fileSizeLimitMB (-volume.fileSizeLimitMB of weed server) and, if necessary, the memory limit");
     }
 
     /** Discards the data; the memory stays reserved. */

@@ -9,6 +9,7 @@ import dev.kelpfs.content.gzip.InflatedContent;
 import dev.kelpfs.content.gzip.SmallGzip;
 import dev.kelpfs.core.ChunkManifest;
 import dev.kelpfs.core.EpochNanos;
+import dev.kelpfs.core.MemoryBudget;
 import dev.kelpfs.http.Exchange;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
@@ -42,9 +43,7 @@ final class FileResponses {
     /** A HEAD request verifies data up to this size. It sends no data, so scanning a larger record is not worthwhile. */
     private static final int MAX_HEAD_VERIFY_BYTES = 1 << 20;
 
-    private static final long INFLATE_MEMORY_BYTES = 192L << 20;
-
-    private final InflateMemory inflating = new InflateMemory(INFLATE_MEMORY_BYTES);
+    private final InflateMemory inflating = new InflateMemory(MemoryBudget.DECOMPRESSION.bytes());
     private final InstantSource clock;
     private final ChunkedFiles chunks;
     private final ImageResponses images;

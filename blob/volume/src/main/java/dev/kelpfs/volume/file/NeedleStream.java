@@ -184,11 +184,14 @@ final class NeedleStream implements NeedleContent {
 
     @Override
     public void verify() throws IOException {
-        if (data.isVerified()) return;
+        while (!data.isVerified()) disk.call(this::verifyNext);
+    }
+
+    /** Takes its buffer on the disk thread, so that the readers that are waiting for the disk hold none. */
+    private boolean verifyNext() throws IOException {
         ByteBuf window = buffers.directBuffer(PIECE_BYTES, PIECE_BYTES);
         try {
-            ByteBuffer scratch = window.nioBuffer(0, PIECE_BYTES).slice();
-            while (!data.isVerified()) disk.call(() -> data.verifyNext(scratch));
+            return data.verifyNext(window.nioBuffer(0, PIECE_BYTES).slice());
         } finally {
             window.release();
         }

@@ -139,6 +139,7 @@ public final class FileWriter {
                         spec.modifiedNanos() > 0 ? spec.modifiedNanos() : nowNanos())
                 .at(spec.offset())
                 .expecting(spec.expectedBytes())
+                .withRunningDigests(spec.runningDigests())
                 .inliningBelow(inlineBelowBytes(path, spec))
                 .withFormat(new WritePlan.Format(
                         chunkBytes,

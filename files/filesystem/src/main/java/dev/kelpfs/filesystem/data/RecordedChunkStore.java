@@ -67,7 +67,10 @@ public final class RecordedChunkStore implements ChunkStore {
                     "data of deleted bucket " + collection + " is still being removed; try again later");
         }
         Assignment reserved = leases.next(placement, chunk.bytes().length);
-        return peers.client().put(reserved, chunk.bytes().length, new Upload(chunk, reserved), WRITE_THREADS);
+        Upload upload = new Upload(chunk, reserved);
+        FileId id = peers.client().put(reserved, chunk.bytes().length, upload, WRITE_THREADS);
+        if (!upload.isRepeated) chunk.whenUnused().run();
+        return id;
     }
 
     /** The steps of storing one chunk. */
@@ -77,6 +80,9 @@ public final class RecordedChunkStore implements ChunkStore {
         /** The first id, which is already recorded. */
         private final Assignment reserved;
 
+        /** Whether a second write may have started, in which case an abandoned one may still be reading the chunk. */
+        private volatile boolean isRepeated;
+
         Upload(StoredForm chunk, Assignment reserved) {
             this.chunk = chunk;
             this.reserved = reserved;
@@ -84,6 +90,7 @@ public final class RecordedChunkStore implements ChunkStore {
 
         @Override
         public Assignment assign() throws IOException {
+            isRepeated = true;
             // The other leased ids are on the volume that failed or is overdue.
             leases.release(reserved.placement(), reserved.id().volume());
             return peers.client().assign(reserved.placement(), 1);

@@ -50,7 +50,7 @@ public final class ContentEncryption {
      */
     public record Stored(WrittenContent written, Map<String, ByteString> attributes) {}
 
-    /** Writes a file, encrypting its content if required. The parameters are the same as for {@link FileTree#write}. */
+    /** Writes a file, encrypting its content if required. The parameters are the same as for {@link FileTree#write}. An object has an ETag of its own, so its chunks get running digests. */
     public <P, T> T write(
             FileTree files,
             EntryPath path,
@@ -61,7 +61,11 @@ public final class ContentEncryption {
             throws IOException {
         if (key.isEmpty())
             return files.write(
-                    path, content, spec, written -> preparation.prepare(new Stored(written, Map.of())), step);
+                    path,
+                    content,
+                    spec.withRunningDigests(),
+                    written -> preparation.prepare(new Stored(written, Map.of())),
+                    step);
         byte[] iv = new byte[Aes.BLOCK_BYTES];
         random.nextBytes(iv);
         EncryptingStream encrypted = new EncryptingStream(content, key.get().bytes(), iv);
@@ -75,7 +79,8 @@ public final class ContentEncryption {
                 spec.synced(),
                 spec.chunkBytes(),
                 spec.inlining(),
-                spec.encrypted());
+                spec.encrypted(),
+                true);
         return files.write(
                 path,
                 encrypted,

@@ -2,6 +2,7 @@ package dev.kelpfs.namespace.store;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.kelpfs.core.MemoryBudget;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * which keeps reads monotonic. Thread-safe, except that writes must be serialized.
  */
 final class EntryCache {
-    private static final long MAX_BYTES = 32 << 20;
+    private static final long MAX_BYTES = MemoryBudget.ENTRY_CACHE.bytes();
     /** Maximum size of a cached entry. Larger entries, which have many chunks, would evict too many others. */
     private static final int MAX_ENTRY_BYTES = 16 << 10;
     /** Estimated fixed heap overhead of a cached entry and its key. Each serialized byte adds about four more bytes. */

@@ -3,6 +3,7 @@ package dev.kelpfs.namespace.store;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.kelpfs.core.DriverLibraries;
+import dev.kelpfs.core.MemoryBudget;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,9 +28,6 @@ import org.slf4j.LoggerFactory;
 /** The open RocksDB database of one store. Its native memory is bounded regardless of the number of entries. */
 final class RocksDbFiles implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RocksDbFiles.class);
-    private static final long CACHE_BYTES = 64L << 20;
-    /** Total write buffer size across all column families. */
-    private static final long WRITE_BUFFER_BYTES = 64L << 20;
 
     private static final long MAX_WAL_BYTES = 256L << 20;
     private static final int MAX_OPEN_FILES = 512;
@@ -58,7 +56,7 @@ final class RocksDbFiles implements AutoCloseable {
 
     static RocksDbFiles open(Path directory) throws RocksDBException {
         loadLibrary(directory);
-        Cache cache = new LRUCache(CACHE_BYTES);
+        Cache cache = new LRUCache(MemoryBudget.STORE_CACHE.bytes());
         BloomFilter filter = new BloomFilter(FILTER_BITS_PER_KEY);
         ColumnFamilyOptions family = new ColumnFamilyOptions()
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
@@ -74,7 +72,7 @@ final class RocksDbFiles implements AutoCloseable {
         DBOptions options = new DBOptions()
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
-                .setDbWriteBufferSize(WRITE_BUFFER_BYTES)
+                .setDbWriteBufferSize(MemoryBudget.STORE_WRITE_BUFFERS.bytes())
                 .setMaxTotalWalSize(MAX_WAL_BYTES)
                 .setMaxOpenFiles(MAX_OPEN_FILES)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)

@@ -5,6 +5,7 @@ import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.ToolRun;
+import dev.kelpfs.core.MemoryBudget;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filerclient.FilerClient;
@@ -20,7 +21,6 @@ import java.util.List;
 
 /** The {@code weed mount} command. Source: docs/mount.md, Guarantees. */
 public final class MountCommand {
-    private static final long DATA_BYTES = 64 << 20;
 
     public static final Command COMMAND = Command.named("mount", "mount a filer as a directory")
             .example("-filer=localhost:8888 -dir=/mnt/kelp")
@@ -96,7 +96,7 @@ public final class MountCommand {
             List<ServerAddress> filers = ServerAddress.parseList(flags.text("filer"));
             return FilerClient.connect(FilerClientOptions.of(filers)
                     .withRetryTimeout(MountFlags.retryTimeout(flags))
-                    .withChunkMemory(DATA_BYTES)
+                    .withChunkMemory(MemoryBudget.CHUNKS.bytes())
                     .withAccess(MountFlags.access(flags))
                     .withTls(tool.tls()));
         } catch (IllegalArgumentException e) {

@@ -96,6 +96,11 @@ final class ServerProcess implements AutoCloseable {
 
     /** Starts a command's servers, and blocks until a stop is requested and they have shut down. */
     static ExitCode run(Servers servers, Invocation invocation) throws StartException {
+        String memory = invocation.global().text("memory");
+        if (!memory.isEmpty() && !memory.equals(System.getProperty("kelp.memory.requested"))) {
+            throw new StartException(
+                    "-memory takes effect only on the command line of the weed launcher; pass it there, or set KELP_MEMORY");
+        }
         ServerConfiguration configuration = ServerConfiguration.read(
                 invocation, servers.files(), servers.roles().of(invocation.flags()));
         Command command = invocation.command();
@@ -253,7 +258,14 @@ final class ServerProcess implements AutoCloseable {
 
     /** Logs the startup banner. Called only after validation, so that an invalid setting produces just one log line. */
     private void logBanner() throws StartException {
-        LOG.info("weed {}: {}, Java {}, {} cores", command.name(), KelpVersion.full(), Runtime.version(), cores());
+        String memory = System.getProperty("kelp.memory");
+        LOG.info(
+                "weed {}: {}, Java {}, {} cores{}",
+                command.name(),
+                KelpVersion.full(),
+                Runtime.version(),
+                cores(),
+                memory == null ? "" : ", " + memory + " MiB of memory");
         configuration.logUnprotectedPorts(whiteList);
         if (!receivesHup) {
             LOG.warn("SIGHUP is ignored because this server was started with nohup: changes to the white list,"
