@@ -122,6 +122,7 @@
     <tomlj.version>2.2.0</tomlj.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <jline.version>4.5.0</jline.version>
+    <jte.version>3.2.1</jte.version>
     <uplot.version>1.6.30</uplot.version>
     <sshd.version>2.20.1</sshd.version>
     <aws.version>2.57.8</aws.version>
@@ -213,6 +214,8 @@
       <dependency><groupId>com.twelvemonkeys.common</groupId><artifactId>common-image</artifactId><version>${twelvemonkeys.version}</version></dependency>
       <dependency><groupId>org.tomlj</groupId><artifactId>tomlj</artifactId><version>${tomlj.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
+      <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
+      <dependency><groupId>gg.jte</groupId><artifactId>jte-models</artifactId><version>${jte.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><version>${jline.version}</version></dependency>

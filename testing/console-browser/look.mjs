@@ -4,9 +4,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-/** Pages that must be readable on a phone without scrolling a table. */
-const MUST_FIT = ['overview', 'events', 'diagnostics', 'rejected'];
-const VIEWS = [['light', 1400], ['dark', 390]];
+const VIEWS = [['light', 1400], ['dark', 400]];
 
 /** @returns a function that checks a page, appends its findings to problems, and saves a screenshot of each view */
 export async function looker(browser, state, origin, screenshots, problems) {
@@ -30,7 +28,7 @@ export async function looker(browser, state, origin, screenshots, problems) {
       if (wide > 0) problems.push(`${view.name}: ${wide} pixels too wide`);
       const isClipped = await page.evaluate(() => [...document.querySelectorAll('.table-scroll')].some(
         each => each.checkVisibility() && each.scrollWidth > each.clientWidth + 1));
-      if (MUST_FIT.includes(name) && isClipped) {
+      if (isClipped) {
         problems.push(`${view.name}: a table is clipped`);
       }
       await page.evaluate(axe);

@@ -24,7 +24,9 @@ export async function freePort() {
 
 function weed(directory, ...flags) {
   const command = (process.env.KELP_WEED ?? resolve('weed')).split(' ');
-  return spawn(command[0], [...command.slice(1), ...flags], { cwd: directory, stdio: ['pipe', 'pipe', 'pipe'] });
+  return spawn(command[0], [...command.slice(1), ...flags], {
+    cwd: directory, env: { ...process.env, KELP_LOCAL_KEY_DIR: join(directory, 'keys') }, stdio: ['pipe', 'pipe', 'pipe'],
+  });
 }
 
 async function end(child) {

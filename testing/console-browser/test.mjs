@@ -48,6 +48,11 @@ async function logIn(at, key, secret) {
   return page;
 }
 
+/** Reads the access key and the secret key from the page that shows a new key. */
+function credentials(page) {
+  return Promise.all(['Access key', 'Secret key'].map(label => page.getByLabel(label, { exact: true }).inputValue()));
+}
+
 /** Reloads until a text written by another process appears. */
 async function reloadUntil(page, text) {
   for (let tries = 0; tries < 60; tries++) {
@@ -64,12 +69,14 @@ try {
   await step('the printed link opens the console, once', async () => {
     await page.goto(server.link);
     await page.getByRole('heading', { name: 'Healthy' }).waitFor();
+    await page.getByRole('heading', { name: 'Buckets can be accessed without a key' }).waitFor();
+    await page.screenshot({ path: join(screenshots, 'first-start.png') });
     const other = await (await browser.newContext()).newPage();
     await other.goto(server.link);
     await other.getByText('This login link has already been used').waitFor();
   });
   await step('a bucket is created', async () => {
-    await page.getByRole('link', { name: 'Buckets' }).click();
+    await page.getByRole('link', { name: 'Buckets' }).first().click();
     await page.getByLabel('Bucket name', { exact: true }).fill('holidays');
     await page.getByRole('button', { name: 'Create' }).click();
     await page.getByText('Bucket holidays created.').waitFor();
@@ -155,7 +162,7 @@ try {
   });
   await step('an application receives bucket events', async () => {
     assert.match(await server.shell(`s3.events -name=hook -endpoint=${hook.address}`), /arn:minio:sqs::hook:webhook/);
-    await page.goto(`${origin}/bucket?name=holidays`);
+    await page.goto(`${origin}/bucket?name=holidays&tab=notifications`);
     await page.getByRole('button', { name: 'Add notification' }).click();
     await page.getByText('Event notification added.').waitFor();
     await page.goto(`${origin}/replication`);
@@ -176,6 +183,46 @@ try {
     await page.getByRole('button', { name: 'Attach policy' }).click();
     await page.getByText('Policy attached.').waitFor();
   });
+  await step('a folder is created, filled, downloaded and deleted', async () => {
+    await page.goto(`${origin}/objects?bucket=holidays`);
+    await page.getByLabel('Folder name').fill('drafts');
+    await page.getByRole('button', { name: 'New folder' }).click();
+    await page.getByText('Folder drafts created.').waitFor();
+    await page.locator('input[type="file"]:not([webkitdirectory])').setInputFiles(
+      ['a', 'bb', 'ccc'].map(name => ({ name, mimeType: 'text/plain', buffer: Buffer.from(name) })));
+    await page.getByText('3 files uploaded.').waitFor({ timeout: 120_000 });
+    await page.getByRole('link', { name: 'Size' }).click();
+    await page.locator('[aria-sort="descending"]').waitFor();
+    assert.deepEqual((await page.locator('.file').allInnerTexts()).map(text => text.trim()), ['ccc', 'bb', 'a']);
+    const [zip] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: 'Download as ZIP' }).click()]);
+    assert.equal(zip.suggestedFilename(), 'drafts.zip');
+    await page.getByLabel('Select all').check();
+    await page.getByRole('button', { name: 'Delete selected' }).click();
+    await page.getByRole('heading', { name: 'Delete 3 objects (6 bytes)?' }).waitFor();
+    await page.screenshot({ path: join(screenshots, 'confirm-deletion.png') });
+    await page.getByRole('button', { name: 'Delete', exact: true }).click();
+    await page.getByText('3 objects (6 bytes) deleted.').waitFor();
+  });
+  await step('the search finds the lifecycle settings, and a rule is previewed and created', async () => {
+    await page.getByLabel('Search the console').fill('lifecycle');
+    await page.keyboard.press('Enter');
+    await page.getByLabel('Delete noncurrent versions after days').fill('30');
+    await page.getByRole('button', { name: 'Preview rule' }).click();
+    await page.getByRole('button', { name: 'Create rule' }).click();
+    await page.getByText('Delete noncurrent versions after 30 days').waitFor();
+  });
+  await step('a key for one bucket is created, which protects every port', async () => {
+    await page.getByRole('link', { name: 'Access keys' }).click();
+    await page.getByLabel('Name').fill('gallery');
+    await page.locator('select[name="bucket"]').selectOption('holidays');
+    await page.locator('select[name="access"]').selectOption('READ');
+    await page.getByRole('button', { name: 'Create access key' }).click();
+    const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: 'Download rclone.conf' }).click()]);
+    assert.ok(readFileSync(await file.path(), 'utf8').includes(`endpoint = http://${new URL(origin).hostname}:${new URL(server.s3).port}`));
+    await page.screenshot({ path: join(screenshots, 'new-key.png'), fullPage: true });
+    await page.goto(`${origin}/bucket?name=holidays`);
+    await reloadUntil(page, 'Not public');
+  });
   const users = {};
   await step('users are created, each with a key', async () => {
     for (const [name, role] of [['vera', 'viewer'], ['otto', 'none']]) {
@@ -184,7 +231,7 @@ try {
       await page.getByLabel('Permissions').selectOption(role);
       await page.getByRole('button', { name: 'Create' }).click();
       await page.getByRole('button', { name: 'Create access key' }).click();
-      const [key, secret] = await page.locator('main dd code').allInnerTexts();
+      const [key, secret] = await credentials(page);
       users[name] = await logIn(`${origin}/`, key, secret);
     }
   });
@@ -195,12 +242,12 @@ try {
       const response = await vera.goto(`${origin}/${each}`);
       assert.equal(response.status(), 200, each);
       const offered = await vera.locator('main button:visible, main .menu summary:visible, main .drop:visible').allInnerTexts();
-      assert.deepEqual(offered.filter(text => !['Search', 'Filter', 'Run checks', 'Create presigned URL', 'Run simulation', 'Copy'].includes(text)), [], each);
+      assert.deepEqual(offered.filter(text => !['Search', 'Filter', 'Run checks', 'Create presigned URL', 'Run simulation', 'Copy'].includes(text.trim())), [], each);
     }
   });
   await step('an unprivileged user sees itself, but no buckets of other users', async () => {
     const menu = await users.otto.locator('header nav a').allInnerTexts();
-    assert.deepEqual(menu, ['Buckets', 'Users']);
+    assert.deepEqual(menu.map(text => text.trim()), ['Buckets', 'Access keys', 'Users']);
     assert.equal(await users.otto.getByText('holidays').count(), 0);
     assert.equal((await users.otto.goto(`${origin}/servers`)).status(), 404);
     assert.notEqual((await users.otto.goto(`${origin}/objects?bucket=holidays`)).status(), 200);
@@ -208,7 +255,7 @@ try {
   await step('it works behind a proxy path prefix', async () => {
     const proxy = await startProxy(origin, '/kelp/');
     const below = await logIn(proxy.address, server.key, server.secret);
-    await below.getByRole('link', { name: 'Buckets' }).click();
+    await below.getByRole('link', { name: 'Buckets' }).first().click();
     await below.getByLabel('Bucket name', { exact: true }).fill('below-a-path');
     await below.getByRole('button', { name: 'Create' }).click();
     await below.getByText('Bucket below-a-path created.').waitFor();
@@ -238,8 +285,8 @@ try {
       }
       await paul.getByRole('link', { name: 'paul (Staff ID)' }).waitFor();
       assert.ok(paul.url().startsWith(address), paul.url());
-      await paul.getByRole('link', { name: 'Buckets' }).click();
-      await paul.getByRole('link', { name: 'holidays' }).click();
+      await paul.getByRole('link', { name: 'Buckets' }).first().click();
+      await paul.getByRole('link', { name: 'holidays', exact: true }).click();
       await paul.getByRole('link', { name: 'summer/' }).waitFor();
     }
     await paul.goto(`${origin}/object?bucket=holidays&key=summer/notes.txt&hours=24`);
@@ -259,7 +306,7 @@ try {
   await step('a session is revoked from another browser', async () => {
     const elsewhere = await logIn(`${origin}/`, server.key, server.secret);
     await page.goto(`${origin}/users`);
-    await page.getByRole('link', { name: 'active console sessions' }).click();
+    await page.getByRole('link', { name: 'Console sessions' }).click();
     await page.getByRole('button', { name: /Revoke session for admin/ }).first().click();
     await page.getByText('Session revoked.').waitFor();
     await elsewhere.goto(`${origin}/buckets`);
@@ -349,7 +396,11 @@ try {
     for (const [name, address] of Object.entries({
       overview: '', servers: 'servers', flags, volumes: 'volumes', 'erasure-coded': 'volumes?state=ERASURE_CODED', repairs: 'repairs', buckets: 'buckets',
       objects: 'objects?bucket=holidays', object: 'object?bucket=holidays&key=summer/notes.txt&hours=24',
-      settings: 'bucket?name=holidays&days=1', users: 'users', sessions: 'sessions', user: 'user?name=vera&bucket=holidays', groups: 'groups',
+      versions: 'versions?bucket=holidays', deleted: 'deleted?bucket=holidays', recovery: 'recovery', keys: 'keys',
+      ...Object.fromEntries(['access', 'versioning', 'object-lock', 'encryption', 'cors', 'notifications', 'quota', 'tags']
+        .map(tab => [tab, `bucket?name=holidays&tab=${tab}`])),
+      lifecycle: 'bucket?name=holidays&tab=lifecycle&preview=on&days=1&uploads=7',
+      users: 'users', sessions: 'sessions', user: 'user?name=vera&bucket=holidays', groups: 'groups',
       group: 'group?name=friends', policies: 'policies', policy: 'policy?arn=arn:aws:iam::000000000000:policy/of-holidays',
       'inline-policy': 'inline-policy?kind=User&principal=vera&policy=cluster', replication: 'replication', events: 'events', diagnostics: 'diagnostics?target=holidays&user=otto',
       rejected: `diagnostics?target=${rejected}`, search: 'search?q=h',

@@ -41,10 +41,45 @@
       </exclusions>
     </dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId></dependency>
+    <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId></dependency>
+    <dependency>
+      <groupId>gg.jte</groupId>
+      <artifactId>jte-models</artifactId>
+      <exclusions>
+        <!-- The template compiler, which only the build needs. -->
+        <exclusion><groupId>gg.jte</groupId><artifactId>jte</artifactId></exclusion>
+        <exclusion><groupId>gg.jte</groupId><artifactId>jte-extension-api</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <!-- Draws the charts in the browser; only its files are used. -->
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- Generates Java from src/main/jte, and the interface Templates with one typed method per template. -->
+      <plugin>
+        <groupId>gg.jte</groupId>
+        <artifactId>jte-maven-plugin</artifactId>
+        <version>${jte.version}</version>
+        <configuration>
+          <sourceDirectory>${project.basedir}/src/main/jte</sourceDirectory>
+          <contentType>Html</contentType>
+          <trimControlStructures>true</trimControlStructures>
+          <extensions>
+            <extension><className>gg.jte.models.generator.ModelExtension</className></extension>
+          </extensions>
+        </configuration>
+        <executions>
+          <execution><phase>generate-sources</phase><goals><goal>generate</goal></goals></execution>
+        </executions>
+        <dependencies>
+          <dependency><groupId>gg.jte</groupId><artifactId>jte-models</artifactId><version>${jte.version}</version></dependency>
+        </dependencies>
+      </plugin>
+    </plugins>
+  </build>
 </project>

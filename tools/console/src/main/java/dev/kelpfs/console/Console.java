@@ -1,8 +1,9 @@
 package dev.kelpfs.console;
 
+import static dev.kelpfs.console.page.PageLayout.TEMPLATES;
+
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.login.LoginSessions;
-import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Notices;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
@@ -84,11 +85,11 @@ final class Console implements BlockingHandler {
             return PageLayout.small(
                     503,
                     "Cannot verify your session",
-                    Html.of("""
-                    <p class="problem" role="alert">Your session could not be verified because the identity provider is unreachable:
-                    {}</p>
-                    <p>Try again, or <a href="{}">log in with an access key</a>.</p>
-                    """, String.valueOf(e.getMessage()), "./" + pathToRoot(path) + LoginPages.PATH));
+                    TEMPLATES.layoutProblem(
+                            "Your session could not be verified because the identity provider is unreachable: "
+                                    + e.getMessage(),
+                            "./" + pathToRoot(path) + LoginPages.PATH,
+                            "Log in with an access key"));
         }
         if (session.isEmpty()) {
             if (request.isRead() && !isScriptRequest(request))
@@ -103,9 +104,7 @@ final class Console implements BlockingHandler {
             // Users without cluster permissions land on their bucket list.
             if (path.isEmpty()) return PageContext.redirect("buckets");
             return PageLayout.small(
-                    404,
-                    "Page not found",
-                    Html.of("<p><a href=\"{}\">Go to the home page</a></p>", "./" + pathToRoot(path)));
+                    404, "Page not found", TEMPLATES.layoutProblem("", "./" + pathToRoot(path), "Go to the home page"));
         }
         return respond(
                 new PageContext(request, session.get(), pages, page.get(), notices, clock.instant()), page.get());
@@ -140,16 +139,13 @@ final class Console implements BlockingHandler {
                 status,
                 context.isChange() ? "Request failed" : "Cannot load this page",
                 "",
-                Html.of(
-                        """
-                <p class="problem" role="alert">{}</p>
-                <p><a href="{}">Back</a></p>
-                """,
+                TEMPLATES.layoutProblem(
                         reason,
                         context.request()
                                 .header("referer")
                                 .filter(from -> from.matches("https?://.*"))
-                                .orElse("./")));
+                                .orElse("./"),
+                        "Back"));
     }
 
     /** Returns whether the request comes from a script, which displays errors itself. */

@@ -7,6 +7,8 @@ import dev.kelpfs.flags.SettingSource;
 import dev.kelpfs.flags.SettingTable;
 import dev.kelpfs.flags.Settings;
 import dev.kelpfs.identity.Identities;
+import dev.kelpfs.identity.ldap.LdapDirectory;
+import dev.kelpfs.identity.ldap.LdapSection;
 import dev.kelpfs.serving.ServerConfig;
 import dev.kelpfs.serving.ServerSettings;
 import java.net.URI;
@@ -53,6 +55,10 @@ public final class ConsoleConfig extends ServerConfig<ConsoleConfig> {
     /** The identity providers that users can also log in with. */
     public static final Setting<List<ProviderLogin>> PROVIDERS =
             TABLE.of(source -> ProviderLogin.all(source.configuration(), source.files()));
+
+    /** The directory whose users can also log in. */
+    public static final Setting<Optional<LdapDirectory>> LDAP =
+            TABLE.of(source -> LdapSection.read(source.configuration(), source.files()));
 
     /** A username and password. */
     public record Login(String user, String password) {

@@ -7,12 +7,17 @@ import dev.kelpfs.admin.Members;
 import dev.kelpfs.console.bucket.BrowserUploads;
 import dev.kelpfs.console.bucket.BucketPages;
 import dev.kelpfs.console.bucket.BucketPermissions;
-import dev.kelpfs.console.bucket.BucketPolicy;
+import dev.kelpfs.console.bucket.FolderDownload;
+import dev.kelpfs.console.bucket.ObjectCounts;
+import dev.kelpfs.console.bucket.ObjectDeletion;
 import dev.kelpfs.console.bucket.ObjectList;
 import dev.kelpfs.console.bucket.ObjectPages;
+import dev.kelpfs.console.bucket.PublicEndpoint;
 import dev.kelpfs.console.bucket.RecoveryPages;
 import dev.kelpfs.console.bucket.SettingsPage;
+import dev.kelpfs.console.bucket.StorageSummary;
 import dev.kelpfs.console.bucket.UserStorage;
+import dev.kelpfs.console.bucket.Versions;
 import dev.kelpfs.console.cluster.ClusterEvents;
 import dev.kelpfs.console.cluster.ClusterRequests;
 import dev.kelpfs.console.cluster.ClusterWatch;
@@ -68,6 +73,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A running console server. */
 public final class ConsoleServer {
@@ -184,7 +190,15 @@ public final class ConsoleServer {
         UserStorage storage = server.addComponent(
                 new UserStorage(() -> config.get(ConsoleConfig.GATEWAY).get().or(others::gateway)));
         List<Page> pages = new ArrayList<>();
-        pages.add(new OverviewPage(cluster, measurements.history()).page());
+        Supplier<List<String>> openInterfaces = server.access()::openInterfaces;
+        PublicEndpoint endpoint = new PublicEndpoint(storage, config.get(ConsoleConfig.PUBLIC_GATEWAY));
+        ObjectCounts counts = new ObjectCounts(storage, environment.ticker());
+        pages.add(new OverviewPage(
+                        cluster,
+                        measurements.history(),
+                        context -> StorageSummary.of(context, storage, counts, endpoint),
+                        openInterfaces)
+                .page());
         pages.add(new ServersPage(cluster, masters).page());
         pages.add(new FlagsPage(cluster, masters, server.channels()).page());
         pages.add(new VolumesPage(cluster).page());
@@ -193,21 +207,26 @@ public final class ConsoleServer {
         pages.add(repairs.changes());
         ClusterBucketStats stats = new ClusterBucketStats(cluster, files);
         BucketPermissions permissions = new BucketPermissions(files);
-        pages.addAll(new BucketPages(storage, stats, permissions).all());
-        pages.addAll(new SettingsPage(storage, stats, admin, permissions).all());
-        pages.addAll(new ObjectList(storage, permissions).all());
-        pages.addAll(new ObjectPages(storage, config.get(ConsoleConfig.PUBLIC_GATEWAY), permissions).all());
+        pages.addAll(new BucketPages(storage, stats, permissions, counts, endpoint, openInterfaces).all());
+        pages.addAll(new SettingsPage(storage, stats, admin, permissions, openInterfaces).all());
+        pages.addAll(new ObjectList(storage, permissions, counts).all());
+        pages.add(new ObjectDeletion(storage, counts).page());
+        pages.add(new FolderDownload(storage, counts).page());
+        Versions versions = new Versions(storage, permissions);
+        pages.addAll(versions.all());
+        pages.addAll(new ObjectPages(storage, endpoint, permissions, versions).all());
         pages.addAll(new BrowserUploads(storage).all());
         pages.addAll(new RecoveryPages(storage, admin, files.buckets()).all());
         ProviderTokens tokens = new ProviderTokens(WebDocuments.online(), environment.clock());
         IamApi iam = new IamApi(
-                files,
-                identities,
-                environment.clock(),
-                environment.random(),
-                config.get(ConsoleConfig.READ_ONLY),
-                S3Operation::kindOf,
-                tokens);
+                        files,
+                        identities,
+                        environment.clock(),
+                        environment.random(),
+                        config.get(ConsoleConfig.READ_ONLY),
+                        S3Operation::kindOf,
+                        tokens)
+                .withLdap(config.get(ConsoleConfig.LDAP));
         ProviderLogins providers = new ProviderLogins(
                 config.get(ConsoleConfig.PROVIDERS),
                 new AuthorizationCodeFlow(WebDocuments.online(), tokens),
@@ -226,7 +245,7 @@ public final class ConsoleServer {
                                 .map(ConsoleConfig.Login::password)
                                 .orElse(""),
                         providers));
-        UserPages users = new UserPages(iam, (context, bucket) -> BucketPolicy.of(storage, context.session(), bucket));
+        UserPages users = new UserPages(iam, storage, endpoint);
         pages.addAll(users.all());
         pages.addAll(new SessionPages(sessions).all());
         pages.add(new SearchPage(storage, users, cluster).page());
@@ -239,6 +258,7 @@ public final class ConsoleServer {
                         providers,
                         environment.random(),
                         new ProviderPages.ConsoleLocation(port, config.get(ConsoleConfig.URL_PREFIX))),
+                config.get(ConsoleConfig.LDAP).map(_ -> new LdapLogins(iam, identities, environment.clock())),
                 links,
                 new LoginThrottle(environment.clock()),
                 new LoginPages.Administrator(
@@ -251,8 +271,11 @@ public final class ConsoleServer {
                 pages,
                 sessions,
                 logins,
-                (context, result) -> events.add(new Event(
-                        context.now(), context.session().user(), context.address(), context.change(), result)),
+                (context, result) -> {
+                    counts.invalidate();
+                    events.add(new Event(
+                            context.now(), context.session().user(), context.address(), context.change(), result));
+                },
                 rules,
                 environment.clock());
         Routes.Builder routes = Routes.builder().fallback(EventLoopHandler.blocking(console));

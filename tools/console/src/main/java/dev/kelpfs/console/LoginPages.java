@@ -1,5 +1,6 @@
 package dev.kelpfs.console;
 
+import static dev.kelpfs.console.page.PageLayout.TEMPLATES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kelpfs.admin.ConsoleSession.Origin;
@@ -10,7 +11,6 @@ import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.login.LoginSessions;
 import dev.kelpfs.console.login.LoginSessions.NewSession;
 import dev.kelpfs.console.login.LoginThrottle;
-import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLayout;
 import dev.kelpfs.console.page.PageLinks;
@@ -24,18 +24,23 @@ import dev.kelpfs.identity.Identities.KeyHolder;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Handles login with an access key or a login link, and logout. */
+/** Handles login with an access key, an LDAP password or a login link, and logout. */
 final class LoginPages implements ProviderPages.Outcome {
     static final String PATH = "login";
+    private static final Logger LOG = LoggerFactory.getLogger(LoginPages.class);
     private static final int MAX_FORM_BYTES = 16 << 10;
     private static final String INVALID_CREDENTIALS = "Invalid access key or secret key.";
 
     private final LoginSessions sessions;
     private final ProviderPages providers;
+    private final Optional<LdapLogins> ldap;
     private final LoginLinks links;
     private final LoginThrottle failedLogins;
     private final Administrator administrator;
@@ -58,6 +63,7 @@ final class LoginPages implements ProviderPages.Outcome {
     LoginPages(
             LoginSessions sessions,
             ProviderPages providers,
+            Optional<LdapLogins> ldap,
             LoginLinks links,
             LoginThrottle failedLogins,
             Administrator administrator,
@@ -65,6 +71,7 @@ final class LoginPages implements ProviderPages.Outcome {
             Consumer<LoginSession> onLogin) {
         this.sessions = sessions;
         this.providers = providers;
+        this.ldap = ldap;
         this.links = links;
         this.failedLogins = failedLogins;
         this.administrator = administrator;
@@ -96,7 +103,7 @@ final class LoginPages implements ProviderPages.Outcome {
                     ? form(
                             200,
                             "",
-                            providers.afterLogout(request.parameter("logout").orElse("")))
+                            providers.knownTitle(request.parameter("logout").orElse("")))
                     : linkForm(link);
         byte[] body = new BodyInputStream(request.body()).readNBytes(MAX_FORM_BYTES);
         Query form = Query.parse(new String(body, UTF_8));
@@ -113,11 +120,12 @@ final class LoginPages implements ProviderPages.Outcome {
         return withKey(
                 request,
                 form.first("key").orElse("").strip(),
-                form.first("secret").orElse("").strip());
+                form.first("secret").orElse(""));
     }
 
     private Response withKey(Request request, String key, String secret) {
-        List<String> throttleKeys = List.of("address " + PageContext.address(request), "key " + key);
+        List<String> throttleKeys =
+                List.of("address " + PageContext.address(request), "key " + key.toLowerCase(Locale.ROOT));
         if (failedLogins.isThrottled(throttleKeys))
             return reject(429, "Too many failed login attempts. Try again in a minute.");
         // Take the same time for an unknown key as for a wrong secret.
@@ -128,12 +136,25 @@ final class LoginPages implements ProviderPages.Outcome {
         String expected = isByFlag
                 ? administrator.login.get().password()
                 : holder.map(known -> known.key().secret()).orElse("unknown");
-        boolean matches = MessageDigest.isEqual(expected.getBytes(UTF_8), secret.getBytes(UTF_8));
+        boolean matches =
+                MessageDigest.isEqual(expected.getBytes(UTF_8), secret.strip().getBytes(UTF_8));
         if (matches && holder.isPresent()) {
             return begin(request, isByFlag ? LoginGrant.ofPassword(holder.get()) : LoginGrant.ofKey(holder.get()));
         }
+        if (ldap.isPresent() && holder.isEmpty() && !isByFlag) {
+            try {
+                Optional<LoginGrant> grant = ldap.get().authenticate(key, secret, request);
+                if (grant.isPresent()) return begin(request, grant.get());
+            } catch (IOException e) {
+                LOG.warn("LDAP login failed: {}", e.getMessage());
+                failedLogins.add(throttleKeys);
+                return reject(502, "The LDAP directory is unavailable. You can log in with an access key instead.");
+            }
+        }
         failedLogins.add(throttleKeys);
-        return reject(403, INVALID_CREDENTIALS);
+        return reject(
+                403,
+                ldap.isPresent() ? "Invalid credentials, or no policy is granted to this user." : INVALID_CREDENTIALS);
     }
 
     @Override
@@ -172,22 +193,12 @@ final class LoginPages implements ProviderPages.Outcome {
 
     @Override
     public Response reject(int status, String reason) {
-        return form(status, reason, Html.NONE);
+        return form(status, reason, "");
     }
 
-    private Response form(int status, String problem, Html note) {
-        return PageLayout.small(status, "Log in", Html.of("""
-                {}
-                <form method="post" action="login" class="stack">
-                <p class="problem" role="alert">{}</p>
-                <label>Access key <input name="key" autocomplete="username" required autofocus spellcheck="false"></label>
-                <label>Secret key <input name="secret" type="password" autocomplete="current-password" required></label>
-                <button class="primary">Log in</button>
-                </form>
-                <p class="muted">Use your S3 credentials. The initial access key was printed at server startup; manage others under
-                Users.</p>
-                {}
-                """, note, problem, providers.links()));
+    private Response form(int status, String problem, String loggedOutOf) {
+        return PageLayout.small(
+                status, "Log in", TEMPLATES.loginForm(problem, providers.all(), loggedOutOf, ldap.isPresent()));
     }
 
     /**
@@ -195,11 +206,6 @@ final class LoginPages implements ProviderPages.Outcome {
      * immediately.
      */
     private static Response linkForm(String token) {
-        return PageLayout.small(200, "Welcome", Html.of("""
-                <form method="post" action="login" class="stack" data-auto-submit>
-                <input type="hidden" name="link" value="{}">
-                <button class="primary">Open the console</button>
-                </form>
-                """, token));
+        return PageLayout.small(200, "Welcome", TEMPLATES.loginLink(token));
     }
 }

@@ -118,13 +118,7 @@ final class ProviderLogins implements LoginRenewal {
                 MAX_SESSION_SECONDS,
                 role.map(Role::maxSessionSeconds).orElse(provider.role().isEmpty() ? MAX_SESSION_SECONDS : 0));
         if (seconds > 0) form.put("DurationSeconds", Integer.toString(seconds));
-        Instant now = clock.instant();
-        ResponseDocument session = iam.execute(new Call(
-                Service.STS,
-                ACTION,
-                new CallParameters(form),
-                ANONYMOUS,
-                key -> PageContext.conditionKey(key, PageContext.address(request), now)));
+        ResponseDocument session = callSts(iam, ACTION, form, request, clock.instant());
         String token = session.text("SessionToken");
         Instant expires = Instant.parse(session.text("Expiration"));
         return new LoginGrant(
@@ -135,6 +129,17 @@ final class ProviderLogins implements LoginRenewal {
                 provider.title(),
                 login.expires().isBefore(expires) ? login.expires() : expires,
                 login.refreshToken());
+    }
+
+    /** Makes an unsigned STS call on behalf of a browser. */
+    static ResponseDocument callSts(IamApi iam, String action, Map<String, String> form, Request request, Instant now)
+            throws IOException {
+        return iam.execute(new Call(
+                Service.STS,
+                action,
+                new CallParameters(form),
+                ANONYMOUS,
+                key -> PageContext.conditionKey(key, PageContext.address(request), now)));
     }
 
     /** Returns the user's display name. Unverified email addresses are ignored, since anyone could claim them. */

@@ -4,9 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kelpfs.console.login.LoginGrant;
 import dev.kelpfs.console.login.RequestCookies;
-import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.PageContext;
-import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.protocol.IamException;
@@ -17,6 +15,7 @@ import java.net.URI;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -62,28 +61,13 @@ final class ProviderPages {
         return "kelp-login-" + location.port;
     }
 
-    /** Renders the provider links on the login page. */
-    Html links() {
-        return Html.join(logins.all().stream()
-                .map(each -> Html.of("""
-                <p class="stack"><a class="button" href="{}">Log in with {}</a></p>
-                """, PageLinks.to(AUTHORIZE_PATH, "provider", each.name()), each.title())));
+    List<ProviderLogin> all() {
+        return logins.all();
     }
 
-    /**
-     * Renders the notice shown after a federated user logs out; nothing for other users.
-     *
-     * @param loginMethod the session's login method
-     */
-    Html afterLogout(String loginMethod) {
-        return logins.all().stream()
-                .filter(each -> each.title().equals(loginMethod))
-                .findFirst()
-                .map(provider -> Html.of(
-                        "<p role=\"status\">You have been logged out of the console, but may still be logged in to"
-                                + " {}. If this is a shared computer, log out there too.</p>",
-                        provider.title()))
-                .orElse(Html.NONE);
+    /** Returns the login method if it is a provider's title, and otherwise an empty string. */
+    String knownTitle(String loginMethod) {
+        return all().stream().anyMatch(each -> each.title().equals(loginMethod)) ? loginMethod : "";
     }
 
     /** Redirects the browser to a provider. */

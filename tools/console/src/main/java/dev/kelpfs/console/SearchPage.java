@@ -1,10 +1,13 @@
 package dev.kelpfs.console;
 
+import static dev.kelpfs.console.page.PageLayout.TEMPLATES;
+
+import dev.kelpfs.console.bucket.SettingsTab;
 import dev.kelpfs.console.bucket.UserStorage;
 import dev.kelpfs.console.cluster.ClusterWatch;
 import dev.kelpfs.console.cluster.RejectedRequest;
 import dev.kelpfs.console.login.LoginSession.Permission;
-import dev.kelpfs.console.page.Html;
+import dev.kelpfs.console.page.Menu;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
@@ -16,11 +19,12 @@ import dev.kelpfs.repair.cluster.StorageServer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import software.amazon.awssdk.services.s3.model.Bucket;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** Searches buckets, objects, users, servers, volumes and rejected requests. */
-final class SearchPage {
+/** Searches pages, buckets, their settings, objects, users, servers, volumes and rejected requests. */
+public final class SearchPage {
     private static final int MAX_RESULTS = 50;
 
     private final UserStorage storage;
@@ -33,7 +37,7 @@ final class SearchPage {
      * @param type display label of the result type
      * @param address URL of the result's page
      */
-    private record Hit(String type, String name, String address) {}
+    public record Hit(String type, String name, String address) {}
 
     SearchPage(UserStorage storage, UserPages users, ClusterWatch cluster) {
         this.storage = storage;
@@ -42,32 +46,21 @@ final class SearchPage {
     }
 
     Page page() {
-        return Page.of("search", "", this::show);
+        return Page.of("search", this::show);
     }
 
     private Response show(PageContext context) throws IOException {
         String text = context.parameter("q").strip();
         List<Hit> hits = text.isEmpty() ? List.of() : find(context, text);
         if (hits.size() == 1) return PageContext.redirect(hits.getFirst().address);
-        return context.show(
-                text.isEmpty() ? "Search" : "Search results for " + text,
-                "",
-                hits.isEmpty()
-                        ? Html.of(
-                                "<p class=\"empty\">No results. Search by bucket, bucket/object, user, server, volume ID,"
-                                        + " or the ID of a rejected request.</p>")
-                        : Html.of(
-                                "<ul class=\"results\">{}</ul>",
-                                Html.join(hits.stream()
-                                        .map(hit -> Html.of(
-                                                "<li><a href=\"{}\">{}</a> <span class=\"muted\">{}</span>",
-                                                hit.address,
-                                                hit.name,
-                                                hit.type)))));
+        return context.show(text.isEmpty() ? "Search" : "Search results for " + text, "", TEMPLATES.search(hits));
     }
 
     private List<Hit> find(PageContext context, String text) throws IOException {
         List<Hit> hits = new ArrayList<>();
+        for (Menu item : context.menu())
+            if (item.title().toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT)))
+                hits.add(new Hit("page", item.title(), item.link()));
         if (context.session().may(Permission.READ)) {
             if (RejectedRequest.isId(text))
                 hits.add(new Hit("rejected request", text, PageLinks.to("diagnostics", "target", text)));
@@ -84,10 +77,21 @@ final class SearchPage {
         users.find(context, text).ifPresent(link -> hits.add(new Hit("user", text, link)));
         try {
             hits.addAll(searchStorage(context, text));
+            hits.addAll(searchSettings(context, text));
         } catch (HttpException e) {
             // The bucket does not exist, or the user has no access to it.
         }
         return hits;
+    }
+
+    private List<Hit> searchSettings(PageContext context, String text) {
+        List<SettingsTab> tabs = SettingsTab.matching(text);
+        if (tabs.isEmpty()) return List.of();
+        return storage.bucketNames(context.session()).stream()
+                .flatMap(bucket ->
+                        tabs.stream().map(tab -> new Hit("setting", tab.title() + " of " + bucket, tab.link(bucket))))
+                .limit(MAX_RESULTS)
+                .toList();
     }
 
     private List<Hit> searchStorage(PageContext context, String text) {

@@ -12,12 +12,27 @@ function enhance(root) {
     copy.hidden = false;
     copy.addEventListener('click', async () => {
       const text = copy.parentElement.querySelector('[data-copy]');
-      text.select();
+      if (text.select) text.select();
+      else getSelection().selectAllChildren(text);
       // The clipboard API is only available over HTTPS or on localhost.
-      if (navigator.clipboard) await navigator.clipboard.writeText(text.value);
+      if (navigator.clipboard) await navigator.clipboard.writeText(text.value ?? text.textContent);
       else document.execCommand('copy');
       showNotice('Copied to clipboard.');
+      copy.lastChild.textContent = 'Copied';
     });
+  }
+  for (const all of root.querySelectorAll('[data-select-all]')) {
+    all.hidden = false;
+    all.addEventListener('change', () => all.form.querySelectorAll('tbody input').forEach(box => { box.checked = all.checked; }));
+  }
+  // Narrow screens show each row as a block, with the column headers as labels.
+  for (const table of root.querySelectorAll('.table-scroll > table:not(.files)')) {
+    const headers = [...table.tHead.rows[0].cells];
+    for (const cell of table.querySelectorAll('tbody td')) {
+      if (!cell.textContent.trim()) cell.classList.add('blank');
+      else if (headers[cell.cellIndex].matches('th')) cell.dataset.label = headers[cell.cellIndex].textContent;
+    }
+    table.classList.add('stacks');
   }
   if (root.querySelector('.plot')) import('./charts.js').then(charts => charts.draw(root));
 }
@@ -58,6 +73,7 @@ function isBusy() {
   const main = document.getElementById('main');
   return document.hidden || main.contains(document.activeElement) && document.activeElement !== main
     || [...main.querySelectorAll('input, textarea')].some(field => field.value !== field.defaultValue)
+    || [...main.querySelectorAll('option')].some(option => option.selected !== option.defaultSelected && option.index > 0)
     || main.querySelector('input:checked, .menu[open]') || String(getSelection()) !== '';
 }
 
@@ -100,8 +116,11 @@ if (themeSwitch) {
 }
 
 enhance(document);
-// On narrow screens the menu scrolls horizontally; keep the current item visible.
-document.querySelector('header [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
+const menuSwitch = document.querySelector('[data-menu-switch]');
+if (menuSwitch) {
+  menuSwitch.hidden = false;
+  menuSwitch.addEventListener('click', () => { menuSwitch.ariaExpanded = String(menuSwitch.ariaExpanded !== 'true'); });
+}
 const drop = document.querySelector('.drop');
 if (drop) import('./uploads.js').then(uploads => uploads.start(drop));
 document.querySelector('form[data-auto-submit]')?.requestSubmit();

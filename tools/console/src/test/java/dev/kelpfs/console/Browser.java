@@ -112,4 +112,14 @@ final class Browser implements AutoCloseable {
     public void close() {
         client.close();
     }
+
+    /** Returns the text of a page, with single spaces in place of tags and white space. */
+    static String text(HttpResponse<String> page) {
+        return page.body().replaceAll("(<[^>]*>|\\s)+", " ");
+    }
+
+    byte[] download(String page) throws IOException, InterruptedException {
+        return client.send(HttpRequest.newBuilder(console.resolve(page)).build(), BodyHandlers.ofByteArray())
+                .body();
+    }
 }

@@ -130,7 +130,7 @@ class ConsoleIT {
                             .body())
                     .contains("/buckets/undo/.snapshot/one");
             Matcher undo = Pattern.compile("href=\"([^\"]+)\">Undo the deletion")
-                    .matcher(browser.send("objects-delete", "bucket", "undo", "key", "a b.txt")
+                    .matcher(browser.send("objects-delete", "bucket", "undo", "key", "a b.txt", "confirmed", "on")
                             .body());
             assertThat(undo.find()).isTrue();
             assertThat(browser.open(undo.group(1).replace("&amp;", "&")).body())
@@ -250,14 +250,14 @@ class ConsoleIT {
                 browser.send("bucket-cors", "bucket", "pages", "origins", site, "access", "read");
             }
             Matcher first = Pattern.compile("name=\"rule\" value=\"(-?[0-9]+)\"")
-                    .matcher(browser.open("bucket?name=pages").body());
+                    .matcher(browser.open("bucket?name=pages&tab=cors").body());
             assertThat(first.find()).isTrue();
             String[] form = {"bucket", "pages", "rule", first.group(1), "remove", "0"};
             assertThat(browser.send("bucket-cors", form).body())
                     .contains("https://b.example")
                     .doesNotContain("https://a.example");
             assertThat(browser.send("bucket-cors", form).statusCode()).isEqualTo(409);
-            assertThat(browser.open("bucket?name=pages").body()).contains("https://b.example");
+            assertThat(browser.open("bucket?name=pages&tab=cors").body()).contains("https://b.example");
         }
     }
 
@@ -274,7 +274,7 @@ class ConsoleIT {
                             () -> browser.send("bucket-cors", "bucket", "raced", "origins", site, "access", "read"));
                 }
             }
-            assertThat(browser.open("bucket?name=raced").body()).contains(sites);
+            assertThat(browser.open("bucket?name=raced&tab=cors").body()).contains(sites);
         }
     }
 
@@ -292,7 +292,7 @@ class ConsoleIT {
             assertThat(browser.send("object-copy", form).body()).contains("Object moved");
             assertThat(browser.open("objects?bucket=moves").body())
                     .contains("Select c")
-                    .doesNotContain("Select a");
+                    .doesNotContain("Select a\"");
         }
     }
 
@@ -307,7 +307,7 @@ class ConsoleIT {
             String policy = administrator
                     .send("policy-create", "policy", "shared-all", "document", document.formatted(""))
                     .body();
-            assertThat(policy).contains("Policy created", "&quot;arn:aws:s3:::shared&quot;", "<dd>None");
+            assertThat(policy).contains("Policy created", "\"arn:aws:s3:::shared\"", "<dd>None");
             String arn = "arn:aws:iam::000000000000:policy/shared-all";
             assertThat(policy).contains(arn);
             administrator.send("group-create", "name", "sharers");
@@ -327,7 +327,7 @@ class ConsoleIT {
                 assertThat(administrator
                                 .send("policy-save", "arn", arn, "document", document.formatted(version))
                                 .body())
-                        .contains("Policy updated", "shared" + version + "&quot;", "group sharers");
+                        .contains("Policy updated", "shared" + version + "\"", "group sharers");
             }
             assertThat(administrator
                             .send("policy-save", "arn", arn, "document", "{")
@@ -354,7 +354,7 @@ class ConsoleIT {
                                     "document",
                                     document.formatted("-not"))
                             .body())
-                    .contains("<td>Inline<td>");
+                    .contains("<td>Inline</td>");
             assertThat(administrator
                             .open("inline-policy?kind=User&principal=gina&policy=own")
                             .body())
@@ -603,9 +603,9 @@ class ConsoleIT {
             assertThat(browser.send("objects-delete", "bucket", "special", "folder", "")
                             .statusCode())
                     .isEqualTo(400);
-            assertThat(browser.send("objects-delete", "bucket", "special", "folder", "d/")
+            assertThat(browser.send("objects-delete", "bucket", "special", "folder", "d/", "confirmed", "on")
                             .body())
-                    .contains("1 item deleted");
+                    .contains("2 objects (14 bytes) deleted");
             assertThat(browser.open("objects?bucket=special").body())
                     .contains("Select dd")
                     .doesNotContain("Select d/");
@@ -628,8 +628,8 @@ class ConsoleIT {
                     "object?bucket=addresses",
                     "diagnostics?target=/a/../b",
                     "object?bucket=addresses&key=a&hours=1&host=http://a_b%7C",
-                    "bucket?name=addresses&days=36501",
-                    "bucket?name=addresses&days=x")) {
+                    "bucket?name=addresses&tab=lifecycle&preview=on&days=36501",
+                    "bucket?name=addresses&tab=lifecycle&preview=on&days=x")) {
                 HttpResponse<String> response = browser.open(page);
                 assertThat(response.statusCode())
                         .as(page + ": " + response.body())
@@ -665,7 +665,7 @@ class ConsoleIT {
                 assertThat(browser.open(link).body())
                         .contains(
                                 "<code>weed server</code>, version 30GB 4.44 kelp-9",
-                                "<code>-dir</code><td>/da ta<td>environment<td>.",
+                                "<code>-dir</code></th><td class=\"wrap\">/da ta</td><td>environment</td>",
                                 "Flags at default values (1)");
             }
             assertThat(browser.open("flags?server=127.0.0.1%3A1").statusCode())
@@ -707,9 +707,9 @@ class ConsoleIT {
             Await.until(
                     "no server can take the second replica",
                     Await.MAX_TIMEOUT,
-                    () -> browser.open("repairs").body().contains(">Action required</span><td>volume "));
-            Matcher stuck = Pattern.compile(">Action required</span><td>volume (\\d+) ")
-                    .matcher(browser.open("repairs").body());
+                    () -> Browser.text(browser.open("repairs")).contains("Action required volume "));
+            Matcher stuck =
+                    Pattern.compile("Action required volume (\\d+) ").matcher(Browser.text(browser.open("repairs")));
             assertThat(stuck.find()).isTrue();
             assertThat(browser.send("repairs-change", "change", "first", "volume", stuck.group(1))
                             .body())
@@ -729,7 +729,7 @@ class ConsoleIT {
             assertThat(browser.send("repairs-change", "change", "resume").body())
                     .contains("Repairs resumed", ">Pause repairs<");
             assertThat(browser.open("").body()).doesNotContain("been paused");
-            assertThat(browser.open("events").body()).contains("cluster.repairs -pause<td>admin");
+            assertThat(Browser.text(browser.open("events"))).contains("cluster.repairs -pause admin");
             assertThat(browser.send("run", "action", "forget", "server", name).body())
                     .contains("Job started: cluster.forget -node=" + name);
             Await.until(
@@ -754,17 +754,13 @@ class ConsoleIT {
             browser.send("user-create", "name", "rita", "role", "reader");
             assertThat(browser.open("diagnostics?target=forbidden&user=rita").body())
                     .contains("no policy allows rita to write here");
-            assertThat(browser.open("user?name=rita&bucket=forbidden").body())
-                    .contains(
-                            "<th scope=\"col\">Decision",
-                            "Read objects<td><span class=\"state good\">Allowed",
-                            "Write objects<td><span class=\"state bad\">Denied");
+            assertThat(Browser.text(browser.open("user?name=rita&bucket=forbidden")))
+                    .contains("Read objects Allowed", "Write objects Denied");
             assertThat(browser.open("diagnostics?target=forbidden&user=admin").body())
                     .contains("All checks passed");
             assertThat(cluster.shell("sven", "fs.configure -locationPrefix=/buckets/forbidden/ -readOnly -apply"))
                     .isTrue();
-            assertThat(browser.open("events").body())
-                    .contains("-readOnly -apply<td>sven <span class=\"muted\">10.0.0.9");
+            assertThat(Browser.text(browser.open("events"))).contains("-readOnly -apply sven 10.0.0.9");
             assertThat(browser.open("diagnostics?target=forbidden").body())
                     .contains("a path rule makes /buckets/forbidden/ read-only", ">Make path writable<");
             browser.send("run", "action", "writable-path", "path", "/buckets/forbidden/");

@@ -32,7 +32,7 @@ public final class BrowserUploads {
     }
 
     public List<Page> all() {
-        return List.of(Page.of("upload", "", this::step), Page.of("object-restore", "", this::restore));
+        return List.of(Page.of("upload", this::step), Page.of("object-restore", this::restore));
     }
 
     private Response step(PageContext context) throws IOException {

@@ -1,35 +1,55 @@
 package dev.kelpfs.console.bucket;
 
-import dev.kelpfs.console.page.Amounts;
-import dev.kelpfs.console.page.Html;
+import static dev.kelpfs.console.page.PageLayout.TEMPLATES;
+
+import dev.kelpfs.admin.files.Buckets;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Table;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import software.amazon.awssdk.services.s3.model.Bucket;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 import software.amazon.awssdk.services.s3.model.ListBucketsResponse;
-import software.amazon.awssdk.services.s3.model.NoSuchBucketException;
-import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Pages for listing, creating and deleting buckets. */
 public final class BucketPages {
-    private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
     private static final int PAGE_SIZE = 200;
 
     private final UserStorage storage;
     private final BucketStats stats;
+
     private final BucketPermissions permissions;
+    private final ObjectCounts counts;
+    private final PublicEndpoint endpoint;
+    private final Supplier<List<String>> openInterfaces;
+
+    /**
+     * A bucket in the list.
+     *
+     * @param chargedBytes the bytes that count against the quota
+     * @param quotaBytes not positive if there is no quota
+     * @param features the names of notable settings that are enabled
+     */
+    public record Row(
+            String name,
+            Instant created,
+            Optional<Tally> tally,
+            OptionalLong bytes,
+            long chargedBytes,
+            long quotaBytes,
+            List<String> features,
+            boolean mayDelete) {}
 
     /** Bucket statistics that are not available through the S3 API. */
     public interface BucketStats {
@@ -48,17 +68,31 @@ public final class BucketPages {
         Map<String, Entry> entries(String first, String last) throws IOException;
     }
 
-    public BucketPages(UserStorage storage, BucketStats stats, BucketPermissions permissions) {
+    /**
+     * Creates the pages.
+     *
+     * @param openInterfaces the interfaces that give access to buckets without credentials
+     */
+    public BucketPages(
+            UserStorage storage,
+            BucketStats stats,
+            BucketPermissions permissions,
+            ObjectCounts counts,
+            PublicEndpoint endpoint,
+            Supplier<List<String>> openInterfaces) {
         this.storage = storage;
         this.stats = stats;
         this.permissions = permissions;
+        this.counts = counts;
+        this.endpoint = endpoint;
+        this.openInterfaces = openInterfaces;
     }
 
     public List<Page> all() {
         return List.of(
-                Page.of("buckets", "Buckets", this::list),
-                Page.of("bucket-create", "", this::create),
-                Page.of("bucket-delete", "", this::delete));
+                Page.of("buckets", this::list),
+                Page.of("bucket-create", this::create),
+                Page.of("bucket-delete", this::delete));
     }
 
     private Response list(PageContext context) throws IOException {
@@ -67,77 +101,51 @@ public final class BucketPages {
                 .continuationToken(from.isEmpty() ? null : from)
                 .overrideConfiguration(UserStorage.as(context.session()))));
         String next = Optional.ofNullable(page.continuationToken()).orElse("");
-        List<Html> rows = new ArrayList<>();
+
         Map<String, Entry> entries = page.buckets().isEmpty()
                 ? Map.of()
                 : stats.entries(
                         page.buckets().getFirst().name(),
                         page.buckets().getLast().name());
-        for (Bucket bucket : page.buckets())
-            rows.add(row(context, bucket, entries.getOrDefault(bucket.name(), Entry.getDefaultInstance())));
-        boolean mayCreate = context.session().mayAnywhere("s3:CreateBucket");
+        Map<ObjectCounts.Prefix, Tally> tallies = counts.recent(
+                context.session(),
+                page.buckets().stream()
+                        .map(bucket -> new ObjectCounts.Prefix(bucket.name(), ""))
+                        .toList());
+        List<Row> rows = page.buckets().stream()
+                .map(bucket -> row(
+                        context,
+                        bucket,
+                        entries.getOrDefault(bucket.name(), Entry.getDefaultInstance()),
+                        Optional.ofNullable(tallies.get(new ObjectCounts.Prefix(bucket.name(), "")))))
+                .toList();
         return context.show(
                 "Buckets",
                 "s3.bucket.list",
-                Html.of(
-                        "{}{}{}",
-                        Html.of("""
-                <form method="post" action="bucket-create" class="line">
-                <input name="name" required minlength="3" maxlength="63" pattern="[a-z0-9][a-z0-9.\\-]+[a-z0-9]" placeholder="Bucket name"
-                 aria-label="Bucket name" title="3 to 63 lowercase letters, numbers, periods and hyphens" spellcheck="false">
-                <label class="check"><input type="checkbox" name="versioning" value="on"> Enable versioning</label>
-                <button class="primary">Create bucket</button>
-                </form>
-                """).when(mayCreate),
-                        Table.of(
-                                "Buckets",
-                                List.of("Name", "#Size", "Quota", "Created", "-Delete"),
-                                rows,
-                                mayCreate
-                                        ? "No buckets yet. Create one above."
-                                        : "You do not have access to any buckets."),
-                        Table.more(PageLinks.to("buckets", "from", next), "Next page")
-                                .when(!next.isEmpty())));
+                TEMPLATES.bucketList(
+                        rows,
+                        next,
+                        context.session().mayAnywhere("s3:CreateBucket"),
+                        endpoint.of(context).toString(),
+                        openInterfaces.get()));
     }
 
-    private Html row(PageContext context, Bucket bucket, Entry entry) {
-        OptionalLong bytes = stats.bytes(bucket.name());
-        OptionalLong quota = entry.getQuota() > 0 ? OptionalLong.of(entry.getQuota()) : OptionalLong.empty();
-        return Html.of(
-                """
-                <tr><th scope="row"><a href="{}">{}</a><td class="number">{}<td>{}<td>{}<td>{}""",
-                PageLinks.to("objects", "bucket", bucket.name()),
+    private Row row(PageContext context, Bucket bucket, Entry entry, Optional<Tally> tally) {
+        OptionalLong onVolumes = stats.bytes(bucket.name());
+        List<String> features = new ArrayList<>();
+        if (Buckets.text(entry, Buckets.VERSIONING).equals("Enabled")) features.add("Versioning");
+        if (entry.containsExtended(Buckets.LOCK)) features.add("Object Lock");
+        return new Row(
                 bucket.name(),
-                bytes.isPresent() ? Amounts.size(bytes.getAsLong()) : "–",
-                quota(bytes, quota),
-                Amounts.time(bucket.creationDate()),
-                permissions.may(context, "s3:DeleteBucket", bucket.name(), "", () -> Optional.of(entry))
-                        ? deleteForm(bucket.name(), bytes)
-                        : Html.NONE);
-    }
-
-    private static Html deleteForm(String bucket, OptionalLong bytes) {
-        return Html.of("""
-                <details class="menu danger"><summary>Delete</summary>
-                <form method="post" action="bucket-delete" class="stack">
-                <input type="hidden" name="name" value="{}">
-                <p>Permanently deletes the bucket and all objects in it{}. This action cannot be undone.</p>
-                <label>Type the bucket name to confirm <input name="confirmation" required autocomplete="off" spellcheck="false"></label>
-                <button class="danger">Delete {}</button></form></details>
-                """, bucket, bytes.isPresent() ? " (" + Amounts.bytes(bytes.getAsLong()) + ")" : "", bucket);
-    }
-
-    private static Html quota(OptionalLong bytes, OptionalLong quota) {
-        if (quota.isEmpty()) return Html.of("<span class=\"muted\">None</span>");
-        long used = bytes.orElse(0);
-        return Html.of(
-                "<meter min=\"0\" max=\"{}\" high=\"{}\" value=\"{}\" aria-label=\"{} of {} used\"></meter> {}",
-                quota.getAsLong(),
-                quota.getAsLong() / 10 * 9,
-                used,
-                Amounts.bytes(used),
-                Amounts.bytes(quota.getAsLong()),
-                Amounts.size(quota.getAsLong()));
+                bucket.creationDate(),
+                tally,
+                tally.filter(Tally::isComplete)
+                        .map(all -> OptionalLong.of(all.bytes()))
+                        .orElse(onVolumes),
+                onVolumes.orElse(0),
+                entry.getQuota(),
+                features,
+                permissions.may(context, "s3:DeleteBucket", bucket.name(), "", () -> Optional.of(entry)));
     }
 
     private Response create(PageContext context) throws IOException {
@@ -156,17 +164,9 @@ public final class BucketPages {
     }
 
     private boolean hasObjectLock(PageContext context, String bucket) {
-        return storage.call(s3 -> {
-            try {
-                return s3.getObjectLockConfiguration(of ->
-                                        of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session())))
-                                .objectLockConfiguration()
-                        != null;
-            } catch (S3Exception e) {
-                if (e.statusCode() == NOT_FOUND && !(e instanceof NoSuchBucketException)) return false;
-                throw e;
-            }
-        });
+        return storage.setting(s3 -> s3.getObjectLockConfiguration(
+                        of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session()))))
+                .isPresent();
     }
 
     private Response delete(PageContext context) throws IOException {
@@ -182,7 +182,12 @@ public final class BucketPages {
             // never empties it. With Object Lock, emptying could succeed only partially, so such a bucket is kept as
             // long as it has objects.
             if (e.status() != CONFLICT || hasObjectLock(context, name)) throw e;
-            new BulkDeleter(storage, context.session()).empty(name);
+            BulkDeleter deleter = new BulkDeleter(storage, context.session());
+            try {
+                deleter.empty(name);
+            } finally {
+                context.audit("bucket " + name + " deleted with " + deleter.deleted() + ", counting all versions");
+            }
             deleteEmpty(context, name);
         }
         return context.done("Bucket " + name + " deleted.", "buckets");

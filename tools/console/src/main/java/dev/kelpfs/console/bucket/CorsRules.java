@@ -1,17 +1,18 @@
 package dev.kelpfs.console.bucket;
 
+import static dev.kelpfs.console.page.PageLayout.TEMPLATES;
+
 import dev.kelpfs.console.login.LoginSession;
-import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.PageContext;
-import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Table;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
+import gg.jte.Content;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import software.amazon.awssdk.services.s3.model.CORSRule;
+import software.amazon.awssdk.services.s3.model.GetBucketCorsResponse;
 
 /** The CORS rules section of the bucket settings page. */
 final class CorsRules {
@@ -25,47 +26,14 @@ final class CorsRules {
     }
 
     private List<CORSRule> rules(LoginSession session, String bucket) {
-        try {
-            return storage.call(s3 ->
-                            s3.getBucketCors(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session))))
-                    .corsRules();
-        } catch (HttpException e) {
-            if (e.status() == 404) return List.of();
-            throw e;
-        }
+        return storage.setting(
+                        s3 -> s3.getBucketCors(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session))))
+                .map(GetBucketCorsResponse::corsRules)
+                .orElse(List.of());
     }
 
-    /**
-     * Renders the section.
-     *
-     * @param mayChange whether to show the editing controls
-     */
-    Html of(PageContext context, String bucket, boolean mayChange) {
-        List<Html> rows = new ArrayList<>();
-        List<CORSRule> rules = rules(context.session(), bucket);
-        for (int number = 0; number < rules.size(); number++) {
-            rows.add(Html.of(
-                    "<tr><th scope=\"row\">{}<td>{}<td>{}",
-                    String.join(", ", rules.get(number).allowedOrigins()),
-                    String.join(", ", rules.get(number).allowedMethods()),
-                    Html.of("""
-                            <form method="post" action="bucket-cors"><input type="hidden" name="bucket" value="{}">
-                            <input type="hidden" name="rule" value="{}">
-                            <button name="remove" value="{}" class="danger">Remove</button></form>""", bucket, rules.get(number).hashCode(), number).when(mayChange)));
-        }
-        return Html.of(
-                "<section><h2>CORS rules</h2>{}{}</section>",
-                Table.of(
-                        "CORS rules",
-                        List.of("Allowed origins", "Allowed methods", "-Remove"),
-                        rows,
-                        "No CORS rules. Browsers block cross-origin access to this bucket."),
-                Html.of("""
-                        <form method="post" action="bucket-cors" class="line"><input type="hidden" name="bucket" value="{}">
-                        <label>Origins <input name="origins" required placeholder="https://app.example.com" spellcheck="false"></label>
-                        <label>Access <select name="access"><option value="read">Read-only<option
-                        value="write">Read and write</select></label>
-                        <button>Add rule</button></form>""", bucket).when(mayChange));
+    Content of(PageContext context, String bucket, boolean mayChange) {
+        return TEMPLATES.settingsCors(bucket, rules(context.session(), bucket), mayChange);
     }
 
     /** Adds or removes one rule, leaving the others unchanged. */
@@ -108,6 +76,6 @@ final class CorsRules {
                     .corsConfiguration(all -> all.corsRules(rules))));
         }
         return context.done(
-                removed.isEmpty() ? "CORS rule added." : "CORS rule removed.", PageLinks.to("bucket", "name", bucket));
+                removed.isEmpty() ? "CORS rule added." : "CORS rule removed.", SettingsTab.CORS.link(bucket));
     }
 }

@@ -1,12 +1,12 @@
 package dev.kelpfs.console.bucket;
 
-import dev.kelpfs.console.page.Html;
+import static dev.kelpfs.console.page.PageLayout.TEMPLATES;
+
 import dev.kelpfs.console.page.PageContext;
-import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Table;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.notification.DeliveryStatus;
+import gg.jte.Content;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ import software.amazon.awssdk.services.s3.model.GetBucketNotificationConfigurati
 import software.amazon.awssdk.services.s3.model.QueueConfiguration;
 
 /** The event notifications section of the bucket settings page. */
-final class NotificationRules {
+public final class NotificationRules {
     private static final int MAX_TARGETS = 200;
     private static final Map<String, List<String>> EVENTS = Map.of(
             "all",
@@ -45,34 +45,15 @@ final class NotificationRules {
                 of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session()))));
     }
 
-    /**
-     * Renders the section.
-     *
-     * @param mayChange whether to show the editing controls
-     */
-    Html of(PageContext context, String bucket, boolean mayChange) throws IOException {
-        List<Html> rows = new ArrayList<>();
-        for (QueueConfiguration rule : rules(context, bucket).queueConfigurations()) {
-            rows.add(Html.of(
-                    "<tr><th scope=\"row\">{}<td>{}<td>{}<td>{}",
-                    rule.queueArn(),
-                    String.join(", ", rule.eventsAsStrings()),
-                    filter(rule),
-                    Html.of("""
-                            <form method="post" action="bucket-events"><input type="hidden" name="bucket" value="{}">
-                            <button name="remove" value="{}" class="danger">Remove</button></form>""", bucket, rule.id()).when(mayChange)));
-        }
-        return Html.of(
-                "<section><h2>Event notifications</h2>{}{}</section>",
-                Table.of(
-                        "Event notifications",
-                        List.of("Destination", "Event types", "Filters", "-Remove"),
-                        rows,
-                        "No event notifications."),
-                mayChange ? form(bucket) : Html.NONE);
+    Content of(PageContext context, String bucket, boolean mayChange) throws IOException {
+        List<DeliveryStatus> targets = DeliveryStatus.all(files, MAX_TARGETS).stream()
+                .filter(each -> !each.kind().isEmpty())
+                .toList();
+        return TEMPLATES.settingsNotifications(
+                bucket, rules(context, bucket).queueConfigurations(), targets, mayChange);
     }
 
-    private static String filter(QueueConfiguration rule) {
+    public static String filter(QueueConfiguration rule) {
         List<FilterRule> rules = rule.filter() == null || rule.filter().key() == null
                 ? List.of()
                 : rule.filter().key().filterRules();
@@ -83,29 +64,7 @@ final class NotificationRules {
                         .collect(Collectors.joining(", "));
     }
 
-    private Html form(String bucket) throws IOException {
-        List<DeliveryStatus> targets = DeliveryStatus.all(files, MAX_TARGETS).stream()
-                .filter(each -> !each.kind().isEmpty())
-                .toList();
-        if (targets.isEmpty()) {
-            return Html.of(
-                    "<p class=\"muted\">Configure a destination first in <code>weed shell</code>: <code>s3.events"
-                            + " -name=hook -endpoint=https://example.com/hook</code></p>");
-        }
-        return Html.of(
-                """
-                <form method="post" action="bucket-events" class="line"><input type="hidden" name="bucket" value="{}">
-                <label>Destination <select name="target">{}</select></label>
-                <label>Event types <select name="events"><option value="all">Object created or removed<option
-                value="created">Object created<option
-                value="removed">Object removed</select></label>
-                <label>Prefix <input name="prefix" spellcheck="false"></label><button>Add notification</button></form>
-                """,
-                bucket,
-                Html.join(targets.stream().map(each -> Html.of("<option value=\"{}\">{}", arn(each), each.target()))));
-    }
-
-    private static String arn(DeliveryStatus target) {
+    public static String arn(DeliveryStatus target) {
         return "arn:minio:sqs::" + target.target() + ":" + target.kind();
     }
 
@@ -138,6 +97,6 @@ final class NotificationRules {
                         .lambdaFunctionConfigurations(current.lambdaFunctionConfigurations()))));
         return context.done(
                 removed.isEmpty() ? "Event notification added." : "Event notification removed.",
-                PageLinks.to("bucket", "name", bucket));
+                SettingsTab.NOTIFICATIONS.link(bucket));
     }
 }

@@ -1,6 +1,5 @@
 package dev.kelpfs.console.bucket;
 
-import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.http.HttpException;
@@ -12,28 +11,9 @@ final class ObjectCopies {
     private static final int PRECONDITION_FAILED = 412;
 
     private final UserStorage storage;
-    private final BucketPermissions permissions;
 
-    ObjectCopies(UserStorage storage, BucketPermissions permissions) {
+    ObjectCopies(UserStorage storage) {
         this.storage = storage;
-        this.permissions = permissions;
-    }
-
-    /** Renders the form, or nothing if the user lacks write permission at the object's location. */
-    Html of(PageContext context, String bucket, String key) {
-        if (!permissions.may(context, "s3:PutObject", bucket, key)) return Html.NONE;
-        return Html.of(
-                """
-                <section><h2>Copy or move</h2><form method="post" action="object-copy" class="line">
-                <input type="hidden" name="bucket" value="{}"><input type="hidden" name="key" value="{}">
-                <input name="to" required placeholder="bucket/folder/ or bucket/folder/name" aria-label="Destination" spellcheck="false">
-                <button name="do" value="copy">Copy</button>{}</form></section>
-                """,
-                bucket,
-                PageLinks.field(key),
-                permissions.may(context, "s3:DeleteObject", bucket, key)
-                        ? Html.of("<button name=\"do\" value=\"move\">Move</button>")
-                        : Html.NONE);
     }
 
     /**

@@ -1,199 +1,258 @@
 package dev.kelpfs.console.bucket;
 
-import dev.kelpfs.console.page.Amounts;
-import dev.kelpfs.console.page.Html;
+import static dev.kelpfs.console.page.PageLayout.TEMPLATES;
+
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Table;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
+import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
-import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** Object browser that shows keys as folders and files, one prefix at a time. */
 public final class ObjectList {
+    /** S3 lists only in ascending order of names, so any other order needs the whole folder in memory. */
+    public static final int MAX_SORTED = 5000;
+
     /** Rows per page; more would slow browsers down. */
     private static final int ROWS = 200;
 
-    /** How far the filer's clock may be behind the console's for an undo to find the deletion. */
-    private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(2);
+    private static final int MAX_KEYS = 1000;
 
     private final UserStorage storage;
     private final BucketPermissions permissions;
+    private final ObjectCounts counts;
 
-    public ObjectList(UserStorage storage, BucketPermissions permissions) {
+    /** A column that the rows can be sorted by. Folders always come first. */
+    public enum Column {
+        NAME("Name"),
+        SIZE("Size"),
+        MODIFIED("Last modified");
+
+        private final String title;
+
+        Column(String title) {
+            this.title = title;
+        }
+
+        public String title() {
+            return title;
+        }
+
+        private Comparator<Row> order() {
+            return switch (this) {
+                case NAME -> Comparator.comparing(Row::key);
+                case SIZE -> Comparator.comparingLong(Row::bytes);
+                case MODIFIED -> Comparator.comparing(Row::modified);
+            };
+        }
+    }
+
+    /** An object, or a folder, which has neither size nor time. */
+    public record Row(String key, boolean isFolder, long bytes, Instant modified) {}
+
+    /** A sort order, written in URLs as {@code size} or {@code -size}. */
+    public record Order(Column column, boolean isDescending) {
+        private static final Order AS_LISTED = new Order(Column.NAME, false);
+
+        private static Order parse(String text) {
+            return Stream.of(Column.values())
+                    .flatMap(column -> Stream.of(new Order(column, false), new Order(column, true)))
+                    .filter(order -> order.toString().equals(text))
+                    .findFirst()
+                    .orElse(AS_LISTED);
+        }
+
+        @Override
+        public String toString() {
+            return (isDescending ? "-" : "") + column.name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /**
+     * One page of a folder.
+     *
+     * @param prefix the folder, possibly followed by the start of a name
+     * @param tallies the recursive counts of the prefix and of its folders, as far as they are known
+     * @param deletedSince the time of a deletion that can be undone; empty if there was none
+     */
+    public record Listing(
+            String bucket,
+            String prefix,
+            List<Row> rows,
+            Order order,
+            boolean isPartlySorted,
+            String nextLink,
+            Map<String, Tally> tallies,
+            String deletedSince,
+            boolean mayWrite,
+            boolean mayDelete) {
+        public String folder() {
+            return ObjectList.folder(prefix);
+        }
+
+        public Optional<Tally> tally(String of) {
+            return Optional.ofNullable(tallies.get(of));
+        }
+
+        /** Returns the value of {@code aria-sort}, or empty if the rows are sorted by another column. */
+        public Optional<String> direction(Column column) {
+            return column == order.column
+                    ? Optional.of(order.isDescending ? "descending" : "ascending")
+                    : Optional.empty();
+        }
+
+        public String sortedBy(Column column) {
+            boolean isDescending = column == order.column ? !order.isDescending : column != Column.NAME;
+            return PageLinks.to(
+                    "objects", "bucket", bucket, "prefix", prefix, "sort", new Order(column, isDescending).toString());
+        }
+    }
+
+    /** Rows, and the value of the parameter {@code next} for the following ones; empty if there are none. */
+    private record Slice(List<Row> rows, String next, boolean isPartlySorted) {}
+
+    public ObjectList(UserStorage storage, BucketPermissions permissions, ObjectCounts counts) {
         this.storage = storage;
         this.permissions = permissions;
+        this.counts = counts;
     }
 
     public List<Page> all() {
-        return List.of(Page.of("objects", "", this::list), Page.of("objects-delete", "", this::delete));
+        return List.of(Page.of("objects", this::show), Page.of("folder-create", this::createFolder));
     }
 
-    private Response list(PageContext context) {
+    private Response show(PageContext context) {
         String bucket = context.requiredParameter("bucket");
         String prefix = context.parameter("prefix");
-        ListObjectsV2Response page = storage.call(s3 -> s3.listObjectsV2(builder -> {
-            builder.bucket(bucket)
-                    .prefix(prefix)
-                    .delimiter("/")
-                    .maxKeys(ROWS)
-                    .overrideConfiguration(UserStorage.as(context.session()));
-            if (!context.parameter("next").isEmpty()) builder.continuationToken(context.parameter("next"));
-        }));
-        boolean mayWrite = permissions.may(context, "s3:PutObject", bucket, prefix + "x");
-        boolean mayDelete = permissions.may(context, "s3:DeleteObject", bucket, prefix + "x");
-        List<Html> rows = new ArrayList<>();
-        for (CommonPrefix folder : page.commonPrefixes()) {
-            String name = folder.prefix().substring(prefix.length());
-            rows.add(Html.of(
-                    """
-                    <tr><td><input type="checkbox" name="folder" value="{}" aria-label="Select {}"><th scope="row">
-                    <a class="folder" href="{}">{}</a><td class="number">–<td>""",
-                    PageLinks.field(folder.prefix()),
-                    name,
-                    PageLinks.to("objects", "bucket", bucket, "prefix", folder.prefix()),
-                    name));
-        }
+        Order order = Order.parse(context.parameter("sort"));
+        Slice slice =
+                order.equals(Order.AS_LISTED) ? list(context, context.parameter("next"), ROWS) : sorted(context, order);
+        Map<String, Tally> tallies = new HashMap<>();
+        counts.recent(
+                        context.session(),
+                        Stream.concat(
+                                        Stream.of(prefix),
+                                        slice.rows.stream()
+                                                .filter(Row::isFolder)
+                                                .map(Row::key))
+                                .map(folder -> new ObjectCounts.Prefix(bucket, folder))
+                                .toList())
+                .forEach((where, tally) -> tallies.put(where.prefix(), tally));
+        Listing listing = new Listing(
+                bucket,
+                prefix,
+                slice.rows,
+                order,
+                slice.isPartlySorted,
+                slice.next.isEmpty()
+                        ? ""
+                        : PageLinks.to(
+                                "objects",
+                                "bucket",
+                                bucket,
+                                "prefix",
+                                prefix,
+                                "sort",
+                                order.toString(),
+                                "next",
+                                slice.next),
+                tallies,
+                context.parameter("deleted"),
+                permissions.may(context, "s3:PutObject", bucket, prefix + "x"),
+                permissions.may(context, "s3:DeleteObject", bucket, prefix + "x"));
+        return context.show(
+                title(bucket, prefix),
+                PageContext.command("fs.ls -l ", "/buckets/" + bucket + "/" + prefix),
+                TEMPLATES.bucketObjects(listing));
+    }
+
+    private Slice list(PageContext context, String token, int maxKeys) {
+        String prefix = context.parameter("prefix");
+        ListObjectsV2Response page = storage.call(s3 -> s3.listObjectsV2(of -> of.bucket(context.parameter("bucket"))
+                .prefix(prefix)
+                .delimiter("/")
+                .maxKeys(maxKeys)
+                .continuationToken(token.isEmpty() ? null : token)
+                .overrideConfiguration(UserStorage.as(context.session()))));
+        List<Row> rows = new ArrayList<>();
+        for (CommonPrefix folder : page.commonPrefixes()) rows.add(new Row(folder.prefix(), true, 0, Instant.EPOCH));
         for (S3Object object : page.contents()) {
             // Skip the folder's own marker object.
-            if (!object.key().equals(prefix))
-                rows.add(row(bucket, object, object.key().substring(prefix.length())));
+            if (!object.key().equals(folder(prefix)))
+                rows.add(new Row(object.key(), false, object.size(), object.lastModified()));
         }
-        String title = prefix.isEmpty() ? bucket : name(prefix);
-        return context.show(
-                title,
-                PageContext.command("fs.ls -l ", "/buckets/" + bucket + "/" + prefix),
-                Html.of(
-                        """
-                {}
-                <p><a href="{}">Bucket settings</a> · <a href="{}">{}</a></p>
-                <form method="get" action="objects" class="line"><input type="hidden" name="bucket" value="{}">
-                <input type="search" name="prefix" value="{}" aria-label="Find objects by prefix"
-                placeholder="Find objects by prefix">
-                <button>Search</button></form>
-                {}{}{}
-                """,
-                        path(bucket, prefix),
-                        PageLinks.to("bucket", "name", bucket),
-                        PageLinks.to(
-                                "deleted", "bucket", bucket, "prefix", prefix, "since", context.parameter("deleted")),
-                        context.parameter("deleted").isEmpty() ? "Show deleted objects" : "Undo the deletion",
-                        bucket,
-                        prefix,
-                        mayWrite ? uploads(bucket, prefix) : Html.NONE,
-                        table(bucket, prefix, rows, mayDelete),
-                        !Boolean.TRUE.equals(page.isTruncated())
-                                ? Html.NONE
-                                : Table.more(
-                                        PageLinks.to(
-                                                "objects",
-                                                "bucket",
-                                                bucket,
-                                                "prefix",
-                                                prefix,
-                                                "next",
-                                                page.nextContinuationToken()),
-                                        "Next page")));
+        return new Slice(rows, Objects.requireNonNullElse(page.nextContinuationToken(), ""), false);
     }
 
-    /** Renders the upload area, which stays hidden until the script reveals it. */
-    private static Html uploads(String bucket, String prefix) {
-        return Html.of("""
-                <section class="drop" data-upload="{}" data-prefix="{}" hidden>
-                <p><strong>Drag and drop files or folders here</strong>, or
-                <label class="button">Upload files<input type="file" multiple class="visually-hidden"></label>
-                <label class="button">Upload folder<input type="file" webkitdirectory class="visually-hidden"></label></p>
-                <ul class="uploads" aria-live="polite"></ul></section>
-                """, bucket, prefix);
+    private Slice sorted(PageContext context, Order order) {
+        List<Row> all = new ArrayList<>();
+        String token = "";
+        for (int listed = 0; listed < MAX_SORTED && (listed == 0 || !token.isEmpty()); listed += MAX_KEYS) {
+            Slice slice = list(context, token, MAX_KEYS);
+            all.addAll(slice.rows);
+            token = slice.next;
+        }
+        all.sort(Comparator.comparing((Row row) -> !row.isFolder)
+                .thenComparing(order.isDescending ? order.column.order().reversed() : order.column.order()));
+        int from = context.parameter("next").matches("[0-9]{1,4}") ? Integer.parseInt(context.parameter("next")) : 0;
+        return new Slice(
+                all.stream().skip(from).limit(ROWS).toList(),
+                from + ROWS < all.size() ? String.valueOf(from + ROWS) : "",
+                !token.isEmpty());
     }
 
-    private static Html table(String bucket, String prefix, List<Html> rows, boolean mayDelete) {
-        if (rows.isEmpty()) return Html.of("<p class=\"empty\">No objects.</p>");
-        return Html.of(
-                """
-                <form method="post" action="objects-delete"><input type="hidden" name="bucket" value="{}"><input type="hidden"
-                name="prefix" value="{}">
-                <div class="table-scroll"><table class="files">
-                <thead><tr><th><span class="visually-hidden">Select</span><th scope="col">Name<th scope="col" class="number">Size<th
-                scope="col">Last modified</thead>
-                <tbody>{}</tbody></table></div>
-                {}</form>
-                """,
-                bucket,
-                PageLinks.field(prefix),
-                Html.join(rows),
-                Html.of("""
-                <p><button class="danger" data-confirm="Delete the selected items, including all folder contents?">Delete
-                selected</button></p>""").when(mayDelete));
+    private Response createFolder(PageContext context) throws IOException {
+        String bucket = context.required("bucket");
+        String name = context.required("name").replaceFirst("/$", "");
+        if (Stream.of(name.split("/", -1)).anyMatch(List.of("", ".", "..")::contains))
+            throw new HttpException(400, "expected a folder name such as photos or photos/2026, got \"" + name + "\"");
+        String folder = PageLinks.key(context.field("prefix")) + name + "/";
+        context.audit("folder " + folder + " created in bucket " + bucket);
+        storage.call(s3 -> s3.putObject(
+                of -> of.bucket(bucket).key(folder).overrideConfiguration(UserStorage.as(context.session())),
+                RequestBody.empty()));
+        return context.done(
+                "Folder " + name + " created.", PageLinks.to("objects", "bucket", bucket, "prefix", folder));
     }
 
-    private static Html row(String bucket, S3Object object, String name) {
-        return Html.of(
-                """
-                <tr><td><input type="checkbox" name="key" value="{}" aria-label="Select {}"><th scope="row">
-                <a class="file" href="{}">{}</a><td class="number">{}<td>{}""",
-                PageLinks.field(object.key()),
-                name,
-                PageLinks.to("object", "bucket", bucket, "key", object.key()),
-                name,
-                Amounts.size(object.size()),
-                Amounts.time(object.lastModified()));
-    }
-
-    /** Renders breadcrumb links to the bucket and each parent folder. */
-    static Html path(String bucket, String key) {
-        StringBuilder links = new StringBuilder();
+    /** Returns alternating texts and links for the bucket list, the bucket and each parent folder of a key. */
+    public static String[] breadcrumb(String bucket, String key) {
+        List<String> links =
+                new ArrayList<>(List.of("Buckets", "buckets", bucket, PageLinks.to("objects", "bucket", bucket)));
         for (int slash = key.indexOf('/'); slash >= 0; slash = key.indexOf('/', slash + 1)) {
             String folder = key.substring(0, slash + 1);
-            links.append(Html.of(
-                    "<li><a href=\"{}\">{}</a>",
-                    PageLinks.to("objects", "bucket", bucket, "prefix", folder),
-                    name(folder)));
+            links.addAll(List.of(name(folder), PageLinks.to("objects", "bucket", bucket, "prefix", folder)));
         }
-        return Html.of("""
-                <nav class="path" aria-label="Breadcrumb"><ol><li><a href="buckets">Buckets</a><li><a href="{}">{}</a>{}</ol></nav>""", PageLinks.to("objects", "bucket", bucket), bucket, new Html(links.toString()));
+        return links.toArray(String[]::new);
+    }
+
+    /** Returns a key up to and including its last slash. */
+    public static String folder(String key) {
+        return key.substring(0, key.lastIndexOf('/') + 1);
+    }
+
+    static String title(String bucket, String prefix) {
+        return folder(prefix).isEmpty() ? bucket : name(folder(prefix));
     }
 
     /** Returns the last segment of a key or folder. */
     static String name(String key) {
         String bare = key.endsWith("/") ? key.substring(0, key.length() - 1) : key;
         return bare.substring(bare.lastIndexOf('/') + 1);
-    }
-
-    private Response delete(PageContext context) throws IOException {
-        String bucket = context.required("bucket");
-        List<String> keys = context.fields("key").stream().map(PageLinks::key).toList();
-        List<String> folders =
-                context.fields("folder").stream().map(PageLinks::key).toList();
-        // Without the slash, "a" would also delete "ab", and an empty prefix would delete everything.
-        for (String folder : folders)
-            if (!folder.endsWith("/"))
-                throw new HttpException(400, "folder must end with a slash, got \"" + folder + "\"");
-        String back = PageLinks.to("objects", "bucket", bucket, "prefix", PageLinks.key(context.field("prefix")));
-        if (keys.isEmpty() && folders.isEmpty()) return context.done("No items selected.", back);
-        context.audit(Amounts.count(keys.size(), "object") + " and " + Amounts.count(folders.size(), "folder")
-                + " deleted from bucket " + bucket + ": "
-                + String.join(
-                        ", ", Stream.concat(keys.stream(), folders.stream()).toList()));
-        BulkDeleter deleter = new BulkDeleter(storage, context.session());
-        if (!keys.isEmpty())
-            deleter.delete(
-                    bucket,
-                    keys.stream()
-                            .map(key -> ObjectIdentifier.builder().key(key).build())
-                            .toList());
-        for (String folder : folders) deleter.deletePrefix(bucket, folder);
-        return context.done(
-                Amounts.count(keys.size() + (long) folders.size(), "item") + " deleted.",
-                back + "&deleted=" + context.now().minus(MAX_CLOCK_SKEW));
     }
 }

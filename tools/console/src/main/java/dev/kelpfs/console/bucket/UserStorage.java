@@ -7,6 +7,7 @@ import dev.kelpfs.http.HttpException;
 import java.net.URI;
 import java.net.URL;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -23,6 +24,8 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3Configuration;
+import software.amazon.awssdk.services.s3.model.Bucket;
+import software.amazon.awssdk.services.s3.model.NoSuchBucketException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
@@ -31,6 +34,8 @@ import software.amazon.awssdk.services.s3.presigner.S3Presigner;
  * apply in the console. Thread-safe.
  */
 public final class UserStorage implements AutoCloseable {
+    static final int MAX_BUCKET_NAMES = 1000;
+
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(60);
     private static final int SERVER_ERROR = 500;
@@ -83,6 +88,27 @@ public final class UserStorage implements AutoCloseable {
         } catch (SdkClientException e) {
             throw new HttpException(502, "the S3 gateway is unreachable: " + e.getMessage());
         }
+    }
+
+    /** Like {@link #call}, for a bucket setting that the gateway reports as 404 while it is not configured. */
+    <T> Optional<T> setting(Function<S3Client, T> request) {
+        return call(s3 -> {
+            try {
+                return Optional.of(request.apply(s3));
+            } catch (S3Exception e) {
+                if (e.statusCode() == 404 && !(e instanceof NoSuchBucketException)) return Optional.empty();
+                throw e;
+            }
+        });
+    }
+
+    /** Returns the names of the user's first 1,000 buckets. */
+    public List<String> bucketNames(LoginSession session) {
+        return call(s3 -> s3.listBuckets(all -> all.maxBuckets(MAX_BUCKET_NAMES).overrideConfiguration(as(session))))
+                .buckets()
+                .stream()
+                .map(Bucket::name)
+                .toList();
     }
 
     private static String reason(S3Exception rejected) {

@@ -1,9 +1,6 @@
 package dev.kelpfs.console.cluster;
 
 import dev.kelpfs.console.cluster.History.HistoryRow;
-import dev.kelpfs.console.page.Amounts;
-import dev.kelpfs.console.page.Html;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,43 +11,33 @@ import java.util.stream.Collectors;
  * A time series chart, drawn by the page's script. A text summary and a table serve screen readers and browsers without
  * JavaScript.
  */
-final class Chart {
+public record Chart(String title, Span span, List<HistoryRow> rows, List<Line> lines) {
     private static final int TABLE_ROWS = 12;
 
-    private Chart() {}
-
-    /** One series in a chart. */
-    record Line(ChartMetric metric, String name) {}
-
     /**
-     * Renders a chart.
+     * Creates a chart.
      *
-     * @param title caption above the chart
      * @param measured samples in chronological order
      */
-    static Html of(String title, Span span, List<HistoryRow> measured, List<Line> lines) {
-        List<HistoryRow> rows = withGaps(span, measured);
-        if (rows.size() < 2) {
-            return Html.of("""
-                    <figure class="chart"><figcaption>{}</figcaption><p class="empty">No data yet. Check back in 30 seconds.</p></figure>
-                    """, title);
-        }
-        return Html.of(
-                """
-                <figure class="chart"><figcaption>{}</figcaption>
-                <div class="plot" role="img" aria-label="{}" data-times="{}" data-names="{}" data-step="{}"{}></div>
-                <details><summary>View as table</summary><div class="table-scroll" tabindex="0" role="region" aria-label="{} table"><table>
-                <thead><tr><th scope="col">Time{}</thead><tbody>{}</tbody></table></div></details></figure>
-                """,
-                title,
-                summary(span, rows, lines),
-                rows.stream().map(row -> Long.toString(row.epochSecond())).collect(Collectors.joining(",")),
-                lines.stream().map(Line::name).collect(Collectors.joining(",")),
-                span.stepSeconds,
-                values(rows, lines),
-                title,
-                Html.join(lines.stream().map(line -> Html.of("<th scope=\"col\" class=\"number\">{}", line.name))),
-                table(rows, lines));
+    static Chart of(String title, Span span, List<HistoryRow> measured, Line... lines) {
+        return new Chart(title, span, withGaps(span, measured), List.of(lines));
+    }
+
+    /** One series in a chart. */
+    public record Line(ChartMetric metric, String name) {}
+
+    public int stepSeconds() {
+        return span.stepSeconds;
+    }
+
+    /** Returns the times of the samples in seconds since the epoch, separated by commas. */
+    public String times() {
+        return rows.stream().map(row -> Long.toString(row.epochSecond())).collect(Collectors.joining(","));
+    }
+
+    /** Returns the names of the lines, separated by commas. */
+    public String names() {
+        return lines.stream().map(Line::name).collect(Collectors.joining(","));
     }
 
     /** Inserts an empty row wherever the console was not running, so that lines do not bridge the gap. */
@@ -67,28 +54,23 @@ final class Chart {
         return rows;
     }
 
-    private static Html values(List<HistoryRow> rows, List<Line> lines) {
-        StringBuilder attributes = new StringBuilder();
-        for (int i = 0; i < lines.size(); i++) {
-            ChartMetric metric = lines.get(i).metric;
-            attributes
-                    .append(" data-line")
-                    .append(i)
-                    .append("=\"")
-                    .append(rows.stream().map(row -> number(row.get(metric))).collect(Collectors.joining(",")))
-                    .append('"');
-        }
-        return new Html(attributes.toString());
+    /** Returns the samples of a line, separated by commas; empty if the chart has fewer lines. */
+    public String values(int line) {
+        return line >= lines.size()
+                ? ""
+                : rows.stream()
+                        .map(row -> number(row.get(lines.get(line).metric)))
+                        .collect(Collectors.joining(","));
     }
 
     /** Formats a value; unknown values become an empty string. */
-    private static String number(double value) {
+    public static String number(double value) {
         return Double.isNaN(value)
                 ? ""
                 : value == 0 ? "0" : String.format(Locale.ROOT, value < 10 ? "%.2f" : "%.0f", value);
     }
 
-    private static String summary(Span span, List<HistoryRow> rows, List<Line> lines) {
+    public String summary() {
         List<String> parts = new ArrayList<>();
         for (Line line : lines) {
             double[] known = rows.stream()
@@ -104,17 +86,10 @@ final class Chart {
         return "Over the last " + span.text() + ": " + (parts.isEmpty() ? "no data" : String.join("; ", parts));
     }
 
-    private static Html table(List<HistoryRow> rows, List<Line> lines) {
-        int step = Math.max(1, rows.size() / TABLE_ROWS);
-        List<Html> shown = new ArrayList<>();
-        for (int i = rows.size() - 1; i >= 0; i -= step) {
-            HistoryRow row = rows.get(i);
-            shown.add(Html.of(
-                    "<tr><th scope=\"row\">{}{}",
-                    Amounts.time(Instant.ofEpochSecond(row.epochSecond())),
-                    Html.join(lines.stream()
-                            .map(line -> Html.of("<td class=\"number\">{}", number(row.get(line.metric)))))));
-        }
-        return Html.join(shown);
+    /** Returns about a dozen evenly spaced rows, newest first. */
+    public List<HistoryRow> tableRows() {
+        List<HistoryRow> shown = new ArrayList<>();
+        for (int i = rows.size() - 1; i >= 0; i -= Math.max(1, rows.size() / TABLE_ROWS)) shown.add(rows.get(i));
+        return shown;
     }
 }

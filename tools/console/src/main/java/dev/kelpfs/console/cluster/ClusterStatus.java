@@ -27,7 +27,7 @@ public record ClusterStatus(ClusterView topology, MasterReports masters, String 
         return this;
     }
 
-    boolean isUnderReplicated() {
+    public boolean isUnderReplicated() {
         return health.problems().stream().anyMatch(problem -> problem.check() == Problem.Check.REPLICATION);
     }
 }

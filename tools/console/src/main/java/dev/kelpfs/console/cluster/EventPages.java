@@ -1,19 +1,16 @@
 package dev.kelpfs.console.cluster;
 
+import static dev.kelpfs.console.page.PageLayout.TEMPLATES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kelpfs.admin.Event;
 import dev.kelpfs.console.cluster.EventLog.Named;
 import dev.kelpfs.console.login.LoginSession.Permission;
-import dev.kelpfs.console.page.Amounts;
-import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLayout;
-import dev.kelpfs.console.page.Table;
+import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
-import java.net.URLEncoder;
 import java.util.List;
 
 /** The events page: cluster events and the audit trail of user changes. */
@@ -29,41 +26,16 @@ public final class EventPages {
 
     public List<Page> all() {
         return List.of(
-                Page.of("events", "Events", Permission.READ, this::list),
-                Page.of("events.jsonl", "", Permission.READ, this::lines));
+                Page.of("events", Permission.READ, this::list), Page.of("events.jsonl", Permission.READ, this::lines));
     }
 
     private Response list(PageContext context) throws IOException {
         String filter = context.parameter("q");
         List<Named> events = log.list(context.parameter("after"), filter, ROWS);
-        Html table = Table.of(
-                "Events",
-                List.of("Time", "Event", "User"),
-                events.stream().map(each -> row(each.event())).toList(),
-                filter.isEmpty() ? "No events yet." : "No matching events.");
-        Html more = events.size() < ROWS
-                ? Html.NONE
-                : Table.more(
-                        "events?after=" + events.getLast().name() + "&q=" + URLEncoder.encode(filter, UTF_8),
-                        "Older events");
-        return context.show("Events", "", Html.of("""
-                <form method="get" action="events" class="line"><input type="search" name="q" value="{}"
-                placeholder="Search events" aria-label="Search events">
-                <button>Search</button><a class="button" href="events.jsonl" download>Export as JSONL</a></form>
-                <div class="compact">{}</div>{}
-                """, filter, table, more));
-    }
-
-    private static Html row(Event event) {
-        boolean hasFailed = !event.result().isEmpty() && !event.result().equals(Event.DONE);
-        return Html.of(
-                "<tr><td>{}<td>{}{}<td>{}",
-                Amounts.time(event.time()),
-                event.what(),
-                hasFailed ? Html.of(" {}", Table.state("bad", "failed: " + event.result())) : Html.NONE,
-                event.who().isEmpty()
-                        ? Html.of("<span class=\"muted\">System</span>")
-                        : Html.of("{} <span class=\"muted\">{}</span>", event.who(), event.from()));
+        String next = events.size() < ROWS
+                ? ""
+                : PageLinks.to("events", "after", events.getLast().name(), "q", filter);
+        return context.show("Events", "", TEMPLATES.clusterEvents(events, filter, next));
     }
 
     private Response lines(PageContext context) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The rate at which the disks are filling up. Immutable. */
-record FillRate(double bytesPerDay, Duration untilFull) {
+public record FillRate(double bytesPerDay, Duration untilFull) {
     private static final Duration MIN_WINDOW = Duration.ofHours(6);
     private static final double DAY = Duration.ofDays(1).toSeconds();
     private static final long MAX_DAYS = 3650;

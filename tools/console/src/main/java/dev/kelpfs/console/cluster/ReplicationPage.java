@@ -1,13 +1,14 @@
 package dev.kelpfs.console.cluster;
 
+import static dev.kelpfs.console.page.PageLayout.TEMPLATES;
+
 import com.google.protobuf.ByteString;
 import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Amounts;
-import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Table;
+import dev.kelpfs.console.page.Status;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.entry.NewEntries;
@@ -22,7 +23,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -41,127 +44,113 @@ public final class ReplicationPage {
 
     private final FileTree files;
 
+    /**
+     * The last report of a replication job.
+     *
+     * @param name the name of the report's file
+     * @param problem why the job is stalled; empty if it is not
+     * @param failures the reasons for the first failed paths, by path
+     */
+    public record Job(
+            String name,
+            String source,
+            String target,
+            Duration reportAge,
+            boolean isPaused,
+            String problem,
+            Duration lag,
+            long pending,
+            long applied,
+            long failedPaths,
+            Map<String, String> failures) {
+        public boolean isStale() {
+            return reportAge.compareTo(STALE_AFTER) > 0;
+        }
+
+        public Status status() {
+            if (isStale()) return Status.bad("No report for " + Amounts.span(reportAge));
+            if (isPaused) return Status.warning("Paused");
+            if (!problem.isEmpty()) return Status.bad("Stalled");
+            return failedPaths > 0 ? Status.warning(Amounts.count(failedPaths, "path") + " failed") : ofLag(lag);
+        }
+    }
+
     public ReplicationPage(FileTree files) {
         this.files = files;
     }
 
     public List<Page> all() {
         return List.of(
-                Page.of("replication", "Replication", Permission.READ, this::show),
-                Page.of("replication-change", "", Permission.REPAIR, this::change));
+                Page.of("replication", Permission.READ, this::show),
+                Page.of("replication-change", Permission.REPAIR, this::change));
     }
 
     private Response show(PageContext context) throws IOException {
-        List<Html> rows = new ArrayList<>();
+        List<Job> rows = new ArrayList<>();
         if (files.find(ReportFiles.DIRECTORY).isPresent()) {
             files.list(ReportFiles.DIRECTORY, NameRange.ALL, entry -> {
-                if (entry.getName().endsWith(ReportFiles.SUFFIX)) rows.add(row(entry, context));
+                if (entry.getName().endsWith(ReportFiles.SUFFIX)) rows.add(job(entry, context.now()));
                 return rows.size() < MAX_ROWS;
             });
         }
         return context.show(
                 "Replication",
                 "s3.events",
-                Html.of(
-                        """
-                <p>Outbound replication by <code>weed filer.sync</code>, <code>filer.backup</code>
-                and remote storage mounts.</p>{}
-                <section><h2>Event notification destinations</h2>{}</section>
-                """,
-                        Table.of(
-                                "Replication jobs",
-                                List.of(
-                                        "Source",
-                                        "Destination",
-                                        "Status",
-                                        "#Lag",
-                                        "#Pending",
-                                        "#Replicated",
-                                        "-Actions"),
-                                rows,
-                                "No replication jobs. To set one up, see weed help filer.sync and weed help"
-                                        + " filer.backup."),
-                        Table.of(
-                                "Event notification destinations",
-                                List.of("Name", "Type", "Endpoint", "Status", "#Lag"),
-                                DeliveryStatus.all(files, MAX_ROWS).stream()
-                                        .map(ReplicationPage::row)
-                                        .toList(),
-                                "No event destinations. Add one with s3.events in weed shell.")));
+                TEMPLATES.clusterReplication(
+                        rows,
+                        DeliveryStatus.all(files, MAX_ROWS),
+                        context.session().may(Permission.REPAIR)));
     }
 
-    private static Html row(DeliveryStatus target) {
-        boolean isLagging =
-                target.behind().filter(lag -> lag.compareTo(LAG_THRESHOLD) > 0).isPresent();
-        Html state = target.problem().isEmpty()
-                ? isLagging ? Table.state("warning", "Lagging") : Table.state("good", "Up to date")
-                : Html.of("{}: {}", Table.state("bad", "Stalled"), target.problem());
-        return Html.of(
-                "<tr><th scope=\"row\">{}<td>{}<td>{}<td>{}<td class=\"number\">{}",
-                target.target(),
-                target.kind(),
-                target.place(),
-                state,
-                target.behind().map(Amounts::span).orElse("–"));
+    public static Status status(DeliveryStatus destination) {
+        return destination.problem().isEmpty()
+                ? ofLag(destination.behind().orElse(Duration.ZERO))
+                : Status.bad("Stalled");
     }
 
-    private static Html row(Entry entry, PageContext context) {
-        JsonNode status;
+    private static Status ofLag(Duration lag) {
+        return lag.compareTo(LAG_THRESHOLD) > 0 ? Status.warning("Lagging") : Status.good("Up to date");
+    }
+
+    private static Job job(Entry entry, Instant now) {
+        Duration age =
+                Duration.between(Instant.ofEpochSecond(entry.getAttributes().getMtime()), now);
+        JsonNode report;
         try {
-            status = JSON.readTree(entry.getContent().toStringUtf8());
+            report = JSON.readTree(entry.getContent().toStringUtf8());
         } catch (JacksonException e) {
-            return Html.of("<tr><th scope=\"row\">{}<td colspan=\"6\">Cannot read status report", entry.getName());
+            return new Job(
+                    entry.getName(),
+                    entry.getName(),
+                    "",
+                    age,
+                    false,
+                    "cannot read its status report",
+                    Duration.ZERO,
+                    0,
+                    0,
+                    0,
+                    Map.of());
         }
-        Instant reported = Instant.ofEpochSecond(entry.getAttributes().getMtime());
-        Duration reportAge = Duration.between(reported, context.now());
-        Duration lag = Duration.ofSeconds(status.path("lagSeconds").asLong(0));
-        boolean mayRepair = context.session().may(Permission.REPAIR);
-        return Html.of(
-                "<tr><th scope=\"row\">{}{}<td class=\"wrap\">{}<td class=\"wrap\">{}{}<td class=\"number\">{}"
-                        + "<td class=\"number\">{}<td class=\"number\">{}<td>{}",
-                status.path("source").asString(""),
-                status.path("source").asString("").startsWith("/")
-                        ? ""
-                        : status.path("directory").asString(""),
-                status.path("target").asString(""),
-                state(status, reportAge, lag, mayRepair),
-                skips(entry.getName(), status).when(mayRepair),
-                Amounts.span(lag),
-                Amounts.grouped(status.path("pending").asLong(0)),
-                Amounts.grouped(status.path("applied").asLong(0)),
-                actions(entry.getName(), status, reportAge).when(mayRepair));
-    }
-
-    private static Html actions(String name, JsonNode status, Duration reportAge) {
-        Html remove = Html.of("<button name=\"to\" value=\"remove\">Remove</button>")
-                .when(reportAge.compareTo(STALE_AFTER) > 0);
-        Html retry = Html.of("<button name=\"to\" value=\"retry\">Retry</button>")
-                .when(status.path("failedPaths").asLong(0) > 0);
-        boolean isPaused = status.path("paused").asBoolean(false);
-        return Html.of("""
-                <form method="post" action="replication-change" class="actions"><input type="hidden" name="job" value="{}">
-                <button name="to" value="{}">{}</button>{}{}</form>
-                """, name, isPaused ? "resume" : "pause", isPaused ? "Resume" : "Pause", retry, remove);
-    }
-
-    /** Renders the failed paths, each with a button to skip the path until it changes again. */
-    private static Html skips(String name, JsonNode status) {
-        List<Html> forms = new ArrayList<>();
-        for (JsonNode failure : status.path("failures")) {
-            String path = failure.path("path").asString("");
-            forms.add(Html.of(
-                    """
-                    <form method="post" action="replication-change" class="stack"><input type="hidden" name="job" value="{}">
-                    <input type="hidden" name="path" value="{}"><p>{}: {}</p>
-                    <p><button name="to" value="skip">Skip until next change</button></p></form>
-                    """,
-                    name,
-                    PageLinks.field(path),
-                    path,
-                    failure.path("reason").asString("")));
-        }
-        return Html.of("<details class=\"menu\"><summary>Failed paths</summary>{}</details>", Html.join(forms))
-                .when(!forms.isEmpty());
+        String source = report.path("source").asString("");
+        Map<String, String> failures = new LinkedHashMap<>();
+        for (JsonNode failure : report.path("failures"))
+            failures.put(
+                    failure.path("path").asString(""), failure.path("reason").asString(""));
+        return new Job(
+                entry.getName(),
+                source.startsWith("/")
+                        ? source
+                        : source + report.path("directory").asString(""),
+                report.path("target").asString(""),
+                age,
+                report.path("paused").asBoolean(false),
+                report.path("waitsFor").asString(""),
+                Duration.ofSeconds(report.path("lagSeconds").asLong(0)),
+                report.path("pending").asLong(0),
+                report.path("applied").asLong(0),
+                report.path("failedPaths").asLong(0),
+                failures);
     }
 
     private Response change(PageContext context) throws IOException {
@@ -220,30 +209,5 @@ public final class ReplicationPage {
             changes.put(path, NewEntries.inline(content, FILE_MODE, now).build());
             return path;
         });
-    }
-
-    /**
-     * Renders the status cell.
-     *
-     * @param hasMenu whether the failed paths menu follows, in which case no example path is shown
-     */
-    private static Html state(JsonNode status, Duration reportAge, Duration lag, boolean hasMenu) {
-        if (reportAge.compareTo(STALE_AFTER) > 0) return Table.state("bad", "No report for " + Amounts.span(reportAge));
-        if (status.path("paused").asBoolean(false)) return Table.state("warning", "Paused");
-        String problem = status.path("waitsFor").asString("");
-        if (!problem.isEmpty()) return Html.of("{}: {}", Table.state("bad", "Stalled"), problem);
-        long failed = status.path("failedPaths").asLong(0);
-        if (failed > 0) {
-            JsonNode first = status.path("failures").path(0);
-            Html count = Table.state("warning", Amounts.count(failed, "path") + " failed");
-            return hasMenu || first.isMissingNode()
-                    ? count
-                    : Html.of(
-                            "{}, including {}: {}",
-                            count,
-                            first.path("path").asString(""),
-                            first.path("reason").asString(""));
-        }
-        return lag.compareTo(LAG_THRESHOLD) > 0 ? Table.state("warning", "Lagging") : Table.state("good", "Up to date");
     }
 }

@@ -18,7 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** Status reported by the volume servers: disks, version and mode. Thread-safe. */
-final class ServerStates {
+public final class ServerStates {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     /** Low bits of the free space to ignore, since it varies slightly between two reports of the same disk. */
     private static final int FREE_BITS = 28;
@@ -27,8 +27,8 @@ final class ServerStates {
     private volatile Map<String, VolumeServerStatusResponse> byNode = Map.of();
 
     /** File system usage, in bytes. */
-    record Space(long used, long free) {
-        long all() {
+    public record Space(long used, long free) {
+        public long all() {
             return used + free;
         }
     }

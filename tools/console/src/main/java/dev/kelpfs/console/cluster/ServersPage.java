@@ -1,17 +1,14 @@
 package dev.kelpfs.console.cluster;
 
+import static dev.kelpfs.console.page.PageLayout.TEMPLATES;
+
 import dev.kelpfs.admin.MasterRpc;
 import dev.kelpfs.admin.Members;
 import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.health.MasterReports.DownServer;
-import dev.kelpfs.console.jobs.JobPages;
-import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.login.LoginSession.Permission;
-import dev.kelpfs.console.page.Amounts;
-import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
-import dev.kelpfs.console.page.Table;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.repair.cluster.DiskShards;
@@ -24,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,7 +30,26 @@ public final class ServersPage {
     private static final Map<String, String> KINDS = Map.of("filer", "Filer", "s3", "S3 gateway");
 
     private final ClusterWatch cluster;
+
     private final MasterRpc masters;
+
+    /** A volume server that is down, with its contents when this console last saw it. */
+    public record Down(DownServer server, OptionalLong storedBytes) {}
+
+    /** A connected volume server. */
+    public record Online(
+            StorageServer server,
+            boolean isInMaintenance,
+            long volumes,
+            long storedBytes,
+            Optional<ServerStates.Space> space,
+            String version) {}
+
+    /** A master, filer or gateway. */
+    public record Other(String address, String role, boolean isLeader, String version, Optional<Instant> since) {}
+
+    /** The other servers, and why their list is incomplete; empty if it is not. */
+    public record Others(List<Other> servers, String problem) {}
 
     public ServersPage(ClusterWatch cluster, MasterRpc masters) {
         this.cluster = cluster;
@@ -40,142 +57,70 @@ public final class ServersPage {
     }
 
     public Page page() {
-        return Page.of("servers", "Servers", Permission.READ, this::show);
+        return Page.of("servers", Permission.READ, this::show);
     }
 
     private Response show(PageContext context) {
         ClusterStatus view = cluster.view().requireTopology();
-        List<Html> rows = new ArrayList<>();
-        for (DownServer down : view.masters().down()) rows.add(down(context.session(), down));
+        List<Down> down = view.masters().down().stream()
+                .map(server -> new Down(server, cluster.lastStored(server.server())))
+                .toList();
         Map<StorageServer, Long> volumes = Stream.concat(
                         view.topology().replicas().map(VolumeReplica::server),
                         view.topology().diskShards().stream().map(DiskShards::server))
                 .collect(Collectors.groupingBy(server -> server, Collectors.counting()));
-        view.topology().servers().stream()
+        List<Online> online = view.topology().servers().stream()
                 .sorted(Comparator.comparing(StorageServer::rackName).thenComparing(StorageServer::id))
-                .forEach(server -> rows.add(up(context.session(), server, volumes.getOrDefault(server, 0L))));
+                .map(server -> online(server, volumes.getOrDefault(server, 0L)))
+                .toList();
         return context.show(
                 "Servers",
                 "cluster.ps",
-                Html.of(
-                        """
-                {}
-                <section><h2>Other servers</h2>{}{}</section>
-                """,
-                        Table.of(
-                                "Volume servers",
-                                List.of(
-                                        "Volume server",
-                                        "Status",
-                                        "Data center / rack",
-                                        "#Volumes",
-                                        "#Used",
-                                        "Disk",
-                                        "Version",
-                                        "-Actions"),
-                                rows,
-                                "No volume servers are connected."),
-                        Table.of(
-                                "Other servers",
-                                List.of("Server", "Role", "Version", "Online since"),
-                                others(view),
-                                "No other servers."),
-                        JobPages.button("transfer", "Transfer leadership")
-                                .when(context.session().may(Permission.CONFIGURE))));
+                TEMPLATES.clusterServers(
+                        down, online, others(view), context.session().may(Permission.CONFIGURE)));
     }
 
-    private List<Html> others(ClusterStatus view) {
-        List<Html> rows = new ArrayList<>();
+    private Others others(ClusterStatus view) {
+        List<Other> rows = new ArrayList<>();
         try {
-            for (ServerAddress master : Members.masters(masters)) {
-                boolean isLeader = master.http().equals(view.leader());
-                rows.add(Html.of(
-                        "<tr><th scope=\"row\">{}<td>Master{}<td>{}<td>",
-                        FlagsPage.link(master.http()),
-                        isLeader ? Html.of(" ({})", Table.state("good", "leader")) : Html.NONE,
-                        version(view.masters().version(master))));
-            }
+            for (ServerAddress master : Members.masters(masters))
+                rows.add(new Other(
+                        master.http(),
+                        "Master",
+                        master.http().equals(view.leader()),
+                        version(view.masters().version(master)),
+                        Optional.empty()));
             for (String kind : List.of("filer", "s3")) {
                 for (Members.Member member : Members.of(masters, kind, "")) {
-                    rows.add(Html.of(
-                            "<tr><th scope=\"row\">{}<td>{}<td>{}<td>{}",
-                            FlagsPage.link(ServerAddress.parse(member.address()).http()),
+                    rows.add(new Other(
+                            ServerAddress.parse(member.address()).http(),
                             KINDS.getOrDefault(kind, kind),
+                            false,
                             version(member.version()),
-                            member.createdAt().isEmpty() ? "" : Amounts.time(Instant.parse(member.createdAt()))));
+                            member.createdAt().isEmpty()
+                                    ? Optional.empty()
+                                    : Optional.of(Instant.parse(member.createdAt()))));
                 }
             }
+            return new Others(rows, "");
         } catch (ServerCallException | IllegalArgumentException e) {
-            rows.add(Html.of(
-                    "<tr><th scope=\"row\">{}<td colspan=\"3\">{}", view.leader(), String.valueOf(e.getMessage())));
+            return new Others(rows, String.valueOf(e.getMessage()));
         }
-        return rows;
     }
 
-    private Html down(LoginSession session, DownServer server) {
-        return Html.of(
-                """
-                <tr class="down"><th scope="row">{}<td><span class="state bad">Down</span> since {}<td>{} / {}<td
-                class="number">{}<td class="number">{}<td><td><td>{}
-                """,
-                server.server(),
-                Amounts.time(Instant.parse(server.since())),
-                server.dataCenter(),
-                server.rack(),
-                server.volumes(),
-                cluster.lastStored(server.server()).isPresent()
-                        ? Amounts.size(cluster.lastStored(server.server()).getAsLong())
-                        : "–",
-                menu("Decommission", JobPages.button("forget", "Remove from cluster", "server", server.server()))
-                        .when(session.may(Permission.CONFIGURE)));
-    }
-
-    private Html up(LoginSession session, StorageServer node, long volumes) {
-        ServerStates servers = cluster.servers();
-        Optional<VolumeServerStatusResponse> state = servers.of(node.id());
-
-        return Html.of(
-                """
-                <tr><th scope="row">{}<td>{}<td>{}<td class="number">{}<td class="number">{}<td>{}<td>{}<td>{}""",
-                FlagsPage.link(node.address().http()),
-                state.filter(reported -> reported.getState().getMaintenance()).isPresent()
-                        ? Table.state("warning", "Maintenance")
-                        : Table.state("good", "Online"),
-                node.dataCenter() + " / " + node.rack(),
+    private Online online(StorageServer server, long volumes) {
+        Optional<VolumeServerStatusResponse> state = cluster.servers().of(server.id());
+        return new Online(
+                server,
+                state.filter(reported -> reported.getState().getMaintenance()).isPresent(),
                 volumes,
-                Amounts.size(cluster.lastStored(node.id()).orElse(0)),
-                servers.space(node.id()).map(ServersPage::disk).orElse(Html.of("–")),
-                state.map(reported -> version(reported.getVersion())).orElse("–"),
-                menu(
-                                "Maintenance",
-                                Html.of(
-                                        "{}{}{}",
-                                        JobPages.button(
-                                                "maintenance-on", "Enter maintenance mode", "server", node.id()),
-                                        JobPages.button(
-                                                "maintenance-off", "Exit maintenance mode", "server", node.id()),
-                                        JobPages.button("evacuate", "Evacuate volumes", "server", node.id())))
-                        .when(session.may(Permission.CONFIGURE)));
+                cluster.lastStored(server.id()).orElse(0),
+                cluster.servers().space(server.id()),
+                state.map(reported -> version(reported.getVersion())).orElse("–"));
     }
 
     /** Extracts the Kelp version; Kelp servers also report the SeaweedFS version that they are compatible with. */
     private static String version(String reported) {
         return reported.replaceFirst(".*kelp-", "");
-    }
-
-    private static Html disk(ServerStates.Space space) {
-        return Html.of(
-                """
-                <meter min="0" max="{}" high="{}" value="{}" aria-label="{} used"></meter> <span class="nowrap">{} free</span>
-                """,
-                space.all(),
-                space.all() / 100 * 85,
-                space.used(),
-                Amounts.bytes(space.used()),
-                Amounts.size(space.free()));
-    }
-
-    private static Html menu(String title, Html actions) {
-        return Html.of("<details class=\"menu\"><summary>{}</summary>{}</details>", title, actions);
     }
 }

@@ -1,23 +1,24 @@
 package dev.kelpfs.console.cluster;
 
-import dev.kelpfs.console.jobs.JobPages;
+import static dev.kelpfs.console.page.PageLayout.TEMPLATES;
+
 import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Amounts;
-import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Table;
-import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.http.Response;
+import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.DiskShards;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
+import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.cluster.VolumeReplica;
+import gg.jte.Content;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists volumes and their locations, with filtering and pagination. */
 public final class VolumesPage {
@@ -27,7 +28,7 @@ public final class VolumesPage {
     private final ClusterWatch cluster;
 
     /** A volume filter. */
-    private enum State {
+    public enum State {
         ALL("All", _ -> true),
         UNDER_REPLICATED("Under-replicated", volume -> volume.missingReplicas() > 0),
         READ_ONLY("Read-only", volume -> volume.replicas().stream().anyMatch(VolumeReplica::readOnly)),
@@ -44,9 +45,48 @@ public final class VolumesPage {
             this.test = test;
         }
 
+        public String text() {
+            return text;
+        }
+
         private static State of(String name) {
             for (State state : values()) if (state.name().equals(name)) return state;
             return ALL;
+        }
+    }
+
+    /** Selects volumes by state, and by parts of the bucket's and a server's name. */
+    public record Filter(State state, String bucket, String server) {
+        private boolean matches(String collection, Stream<StorageServer> servers) {
+            return collection.contains(bucket)
+                    && servers.anyMatch(each -> each.id().contains(server));
+        }
+
+        private String linkAfter(long volume) {
+            return PageLinks.to(
+                    "volumes", "bucket", bucket, "server", server, "state", state.name(), "after", volume + "");
+        }
+    }
+
+    /** The shards of one erasure-coded volume. */
+    public record Shards(List<DiskShards> disks) {
+        public long id() {
+            return disks.getFirst().volume().value();
+        }
+
+        public String bucket() {
+            return disks.getFirst().info().getCollection();
+        }
+
+        public long bytes() {
+            return disks.stream().mapToLong(DiskShards::bytes).sum();
+        }
+
+        public long distinctShards() {
+            return disks.stream()
+                    .flatMap(disk -> disk.numbers().stream())
+                    .distinct()
+                    .count();
         }
     }
 
@@ -55,10 +95,11 @@ public final class VolumesPage {
     }
 
     public Page page() {
-        return Page.of("volumes", "Volumes", Permission.READ, this::show);
+        return Page.of("volumes", Permission.READ, this::show);
     }
 
-    private static double garbage(List<VolumeReplica> replicas) {
+    /** Returns the largest fraction of a replica that holds deleted files. */
+    public static double garbage(List<VolumeReplica> replicas) {
         return replicas.stream()
                 .mapToDouble(replica ->
                         replica.bytes() == 0 ? 0 : (double) replica.info().getDeletedByteCount() / replica.bytes())
@@ -67,172 +108,50 @@ public final class VolumesPage {
     }
 
     private Response show(PageContext context) {
-        State state = State.of(context.parameter("state"));
-        String bucket = context.parameter("bucket");
-        String server = context.parameter("server");
+        Filter filter = new Filter(
+                State.of(context.parameter("state")), context.parameter("bucket"), context.parameter("server"));
         long after =
                 context.parameter("after").matches("[0-9]{1,10}") ? Long.parseLong(context.parameter("after")) : -1;
-        if (state == State.ERASURE_CODED) return showErasureCoded(context, bucket, server, after);
-        List<ReplicatedVolume> found = cluster.view().requireTopology().topology().plain().values().stream()
-                .filter(volume -> state.test.test(volume)
-                        && volume.collection().text().contains(bucket)
-                        && volume.servers().stream().anyMatch(each -> each.id().contains(server)))
+        ClusterView topology = cluster.view().requireTopology().topology();
+        return context.show(
+                "Volumes",
+                "volume.list",
+                filter.state == State.ERASURE_CODED
+                        ? erasureCoded(topology, filter, after)
+                        : replicated(topology, filter, after, context.session().may(Permission.REPAIR)));
+    }
+
+    private static Content replicated(ClusterView topology, Filter filter, long after, boolean mayRepair) {
+        List<ReplicatedVolume> found = topology.plain().values().stream()
+                .filter(volume -> filter.state.test.test(volume)
+                        && filter.matches(volume.collection().text(), volume.servers().stream()))
                 .toList();
         List<ReplicatedVolume> shown = found.stream()
                 .filter(volume -> volume.id().value() > after)
                 .limit(ROWS)
                 .toList();
-        boolean mayRepair = context.session().may(Permission.REPAIR);
-        return context.show(
-                "Volumes",
-                "volume.list",
-                Html.of(
-                        """
-                {}
-                <p class="muted">{}</p>
-                {}{}{}
-                """,
-                        filter(state, bucket, server),
-                        Amounts.count(found.size(), "volume"),
-                        servers().when(mayRepair),
-                        Table.of(
-                                "Volumes",
-                                List.of("Volume", "Bucket", "#Size", "#Garbage", "Replicas", "-Actions"),
-                                shown.stream()
-                                        .map(volume -> row(volume, mayRepair))
-                                        .toList(),
-                                "No matching volumes."),
-                        shown.size() < ROWS
-                                ? Html.NONE
-                                : more(
-                                        state,
-                                        bucket,
-                                        server,
-                                        shown.getLast().id().value())));
+        return TEMPLATES.clusterVolumes(
+                filter,
+                Amounts.count(found.size(), "volume"),
+                TEMPLATES.clusterReplicatedVolumes(shown, List.copyOf(topology.servers()), mayRepair),
+                shown.size() < ROWS ? "" : filter.linkAfter(shown.getLast().id().value()));
     }
 
-    private static Html filter(State state, String bucket, String server) {
-        return Html.of(
-                """
-                <form method="get" action="volumes" class="line">
-                <input type="search" name="bucket" value="{}" placeholder="Bucket" aria-label="Filter by bucket">
-                <input name="server" value="{}" placeholder="Server" aria-label="Filter by server">
-                <select name="state" aria-label="Filter by status">{}</select><button>Filter</button></form>
-                """,
-                bucket,
-                server,
-                Html.join(List.of(State.values()).stream()
-                        .map(each -> Html.of(
-                                "<option value=\"{}\"{}>{}",
-                                each.name(),
-                                each == state ? new Html(" selected") : Html.NONE,
-                                each.text))));
-    }
-
-    private static Html more(State state, String bucket, String server, long after) {
-        return Table.more(
-                PageLinks.to("volumes", "bucket", bucket, "server", server, "state", state.name(), "after", after + ""),
-                "Next page");
-    }
-
-    /** Renders the list of move targets, which browsers suggest in each row. */
-    private Html servers() {
-        return Html.of(
-                "<datalist id=\"servers\">{}</datalist>",
-                Html.join(cluster.view().requireTopology().topology().servers().stream()
-                        .map(node -> Html.of("<option value=\"{}\">", node.id()))));
-    }
-
-    private Response showErasureCoded(PageContext context, String bucket, String server, long after) {
-        Map<VolumeId, List<DiskShards>> volumes = cluster.view().requireTopology().topology().diskShards().stream()
-                .collect(Collectors.groupingBy(DiskShards::volume, TreeMap::new, Collectors.toList()));
-        List<List<DiskShards>> found = volumes.values().stream()
-                .filter(all -> all.getFirst().info().getCollection().contains(bucket)
-                        && all.stream().anyMatch(each -> each.server().id().contains(server)))
+    private static Content erasureCoded(ClusterView topology, Filter filter, long after) {
+        List<Shards> found = topology.diskShards().stream()
+                .collect(Collectors.groupingBy(DiskShards::volume, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(Shards::new)
+                .filter(volume ->
+                        filter.matches(volume.bucket(), volume.disks.stream().map(DiskShards::server)))
                 .toList();
-        List<List<DiskShards>> shown = found.stream()
-                .filter(all -> all.getFirst().volume().value() > after)
-                .limit(ROWS)
-                .toList();
-        List<Html> rows = shown.stream()
-                .map(all -> Html.of(
-                        """
-                <tr><th scope="row">{}<td>{}<td class="number">{}<td class="number">{}<td>{}""",
-                        all.getFirst().volume().value(),
-                        bucket(all.getFirst().info().getCollection()),
-                        Amounts.size(all.stream().mapToLong(DiskShards::bytes).sum()),
-                        all.stream()
-                                .flatMap(each -> each.numbers().stream())
-                                .distinct()
-                                .count(),
-                        Html.join(all.stream()
-                                .map(each -> Html.of(
-                                        "<span class=\"replica\">{} <span class=\"muted\">{}</span></span>",
-                                        each.server().id(),
-                                        each.numbers().stream()
-                                                .map(String::valueOf)
-                                                .collect(Collectors.joining(" ")))))))
-                .toList();
-        return context.show(
-                "Volumes",
-                "volume.list",
-                Html.of(
-                        """
-                {}
-                <p class="muted">{}</p>
-                {}{}
-                """,
-                        filter(State.ERASURE_CODED, bucket, server),
-                        Amounts.count(found.size(), "erasure-coded volume"),
-                        Table.of(
-                                "Volumes",
-                                List.of("Volume", "Bucket", "#Size", "#Shards", "Shards by server"),
-                                rows,
-                                "No matching volumes."),
-                        shown.size() < ROWS
-                                ? Html.NONE
-                                : more(
-                                        State.ERASURE_CODED,
-                                        bucket,
-                                        server,
-                                        shown.getLast().getFirst().volume().value())));
-    }
-
-    private static Html row(ReplicatedVolume volume, boolean mayRepair) {
-        long id = volume.id().value();
-        List<VolumeReplica> replicas = volume.replicas();
-        String first = replicas.getFirst().server().id();
-        int missing = volume.missingReplicas();
-        Html locations = Html.join(replicas.stream()
-                .map(replica -> Html.of(
-                        "<span class=\"replica\">{}{}</span>",
-                        replica.server().id(),
-                        replica.readOnly() ? Html.of(" {}", Table.state("warning", "Read-only")) : Html.NONE)));
-        return Html.of(
-                """
-                <tr><th scope="row">{}<td>{}<td class="number">{}<td class="number">{}%<td>{}{}<td>{}
-                """,
-                id,
-                bucket(volume.collection().text()),
-                Amounts.size(replicas.getFirst().bytes()),
-                Math.round(100 * garbage(replicas)),
-                locations,
-                missing > 0 ? Html.of(" {}", Table.state("bad", missing + " missing")) : Html.NONE,
-                Html.of(
-                                "<details class=\"menu\"><summary>Actions</summary>{}{}{}{}{}</details>",
-                                JobPages.button("vacuum", "Vacuum", "volume", id + ""),
-                                JobPages.button("scrub", "Scrub", "volume", id + ""),
-                                JobPages.button("readonly", "Mark read-only", "volume", id + "", "server", first),
-                                JobPages.button("writable", "Mark writable", "volume", id + "", "server", first),
-                                Html.of("""
-                                <form method="post" action="run" class="line tight"><input type="hidden" name="volume" value="{}">
-                                <input type="hidden" name="server" value="{}"><input name="target" list="servers" required
-                                placeholder="Target server" aria-label="Move volume {} from {} to" spellcheck="false">
-                                <button name="action" value="move">Move</button></form>""", id, first, id, first))
-                        .when(mayRepair));
-    }
-
-    private static String bucket(String collection) {
-        return collection.isEmpty() ? "–" : collection;
+        List<Shards> shown =
+                found.stream().filter(volume -> volume.id() > after).limit(ROWS).toList();
+        return TEMPLATES.clusterVolumes(
+                filter,
+                Amounts.count(found.size(), "erasure-coded volume"),
+                TEMPLATES.clusterErasureCodedVolumes(shown),
+                shown.size() < ROWS ? "" : filter.linkAfter(shown.getLast().id()));
     }
 }

@@ -8,6 +8,7 @@ import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.admin.MasterRpc;
 import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.chunks.EntryContent;
+import dev.kelpfs.console.bucket.SettingsTab;
 import dev.kelpfs.console.cluster.Check.Remedy;
 import dev.kelpfs.console.page.Amounts;
 import dev.kelpfs.console.page.PageLinks;
@@ -127,7 +128,7 @@ public final class WriteChecks {
     }
 
     private static Remedy settings(String bucket) {
-        return new Remedy.Open("Bucket settings for " + bucket, PageLinks.to("bucket", "name", bucket));
+        return new Remedy.Open("Bucket settings for " + bucket, SettingsTab.ACCESS.link(bucket));
     }
 
     private static Remedy permissions(String user) {
@@ -247,7 +248,8 @@ public final class WriteChecks {
                                 "the bucket has reached its quota (" + usage + ")",
                                 "Delete objects, or raise the quota with s3.bucket.quota -name=" + bucket.getName()
                                         + " -sizeMB=… in weed shell")
-                        .with(settings(bucket.getName()));
+                        .with(new Remedy.Open(
+                                "Quota of " + bucket.getName(), SettingsTab.QUOTA.link(bucket.getName())));
     }
 
     private Check assignment(String collection, PathConf rule) {

@@ -1,17 +1,19 @@
 package dev.kelpfs.console.jobs;
 
+import static dev.kelpfs.console.page.PageLayout.TEMPLATES;
+
 import dev.kelpfs.admin.MasterRpc;
 import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.health.MasterReports;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.login.LoginSession.Permission;
-import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.wire.kelp.ChangeRepairsRequest;
 import dev.kelpfs.wire.kelp.PostponeRepair;
+import gg.jte.Content;
 import java.io.IOException;
 import java.util.function.Supplier;
 
@@ -41,12 +43,12 @@ public final class RepairPages {
 
     /** Returns the target page of the repair control forms. */
     public Page changes() {
-        return Page.of("repairs-change", "", Permission.REPAIR, this::change);
+        return Page.of("repairs-change", Permission.REPAIR, this::change);
     }
 
     /** Renders the automatic repairs section of the Repairs page. */
-    public Html section(LoginSession session) {
-        return RepairTable.of(health.get(), session.may(Permission.REPAIR));
+    public Content section(LoginSession session) {
+        return TEMPLATES.jobsRepairs(new RepairTable(health.get()), session.may(Permission.REPAIR));
     }
 
     private Response change(PageContext context) throws IOException {

@@ -31,11 +31,6 @@ public final class Amounts {
                 + UNITS[unit];
     }
 
-    /** Like {@link #bytes}, but shows the exact byte count on hover. */
-    public static Html size(long bytes) {
-        return Html.of("<data value=\"{}\" title=\"{} bytes\">{}</data>", bytes, grouped(bytes), bytes(bytes));
-    }
-
     /** Formats a number with thousands separators, e.g. {@code 12,345}. */
     public static String grouped(long number) {
         // Avoids a formatter, since a page would need thousands of them.
@@ -49,9 +44,9 @@ public final class Amounts {
         return grouped(number) + " " + singular + (number == 1 ? "" : "s");
     }
 
-    /** Formats a time in UTC; the page's script converts it to the browser's time zone. */
-    public static Html time(Instant time) {
-        return Html.of("<time datetime=\"{}\" title=\"{} UTC\">{}</time>", time, TIME.format(time), TIME.format(time));
+    /** Formats a time in UTC, to the minute. */
+    public static String utc(Instant time) {
+        return TIME.format(time);
     }
 
     /** Formats an approximate duration, e.g. {@code 3 minutes}, for use in {@code … ago} and {@code in about …}. */

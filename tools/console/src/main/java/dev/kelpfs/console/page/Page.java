@@ -9,10 +9,9 @@ import java.util.function.Predicate;
  * A console page or form target.
  *
  * @param path a single path segment, so that relative links work everywhere, including behind a proxy prefix
- * @param title menu label; empty if the page is not in the menu
  * @param allowed selects the sessions that may use the page; others get a 404
  */
-public record Page(String path, String title, Predicate<LoginSession> allowed, Handler handler) {
+public record Page(String path, Predicate<LoginSession> allowed, Handler handler) {
     /** Handles a request on a virtual thread. */
     @FunctionalInterface
     public interface Handler {
@@ -25,12 +24,12 @@ public record Page(String path, String title, Predicate<LoginSession> allowed, H
     }
 
     /** Creates a page available to all users. */
-    public static Page of(String path, String title, Handler handler) {
-        return new Page(path, title, session -> true, handler);
+    public static Page of(String path, Handler handler) {
+        return new Page(path, session -> true, handler);
     }
 
     /** Creates a page that requires a permission. */
-    public static Page of(String path, String title, LoginSession.Permission permission, Handler handler) {
-        return new Page(path, title, session -> session.may(permission), handler);
+    public static Page of(String path, LoginSession.Permission permission, Handler handler) {
+        return new Page(path, session -> session.may(permission), handler);
     }
 }

@@ -8,10 +8,12 @@ import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Query;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
+import gg.jte.Content;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The context of one request from a logged-in user. Not thread-safe. */
@@ -126,19 +128,33 @@ public final class PageContext {
      *
      * @param command the equivalent shell command; empty if there is none
      */
-    public Response show(String title, String command, Html main) {
+    public Response show(String title, String command, Content main) {
         return show(200, title, command, main);
     }
 
     /** Renders a page with the given HTTP status. */
-    public Response show(int status, String title, String command, Html main) {
-        List<PageLayout.Item> menu = pages.stream()
-                .filter(page -> !page.title().isEmpty() && page.allowed().test(session))
-                .map(page ->
-                        new PageLayout.Item(page.path().isEmpty() ? "./" : page.path(), page.title(), page == current))
-                .toList();
+    public Response show(int status, String title, String command, Content main) {
         return PageLayout.page(
-                status, title, menu, session.user(), notices.take(session.id()), command, now, !isChange(), main);
+                status,
+                new PageLayout.Frame(
+                        title,
+                        menu(),
+                        current.path(),
+                        session.user(),
+                        notices.take(session.id()),
+                        command,
+                        now,
+                        !isChange()),
+                main);
+    }
+
+    /** Returns the menu items that the user may open. */
+    public List<Menu> menu() {
+        return Stream.of(Menu.values())
+                .filter(item -> pages.stream()
+                        .anyMatch(page -> page.path().equals(item.path())
+                                && page.allowed().test(session)))
+                .toList();
     }
 
     /**

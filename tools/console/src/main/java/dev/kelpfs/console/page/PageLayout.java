@@ -1,11 +1,15 @@
 package dev.kelpfs.console.page;
 
-import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.http.Response;
+import gg.jte.Content;
+import gg.jte.generated.precompiled.StaticTemplates;
+import gg.jte.generated.precompiled.Templates;
+import gg.jte.models.runtime.JteModel;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import java.util.Collection;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The layout shared by all pages: menu, notices, the equivalent shell command, and version. Has no side effects. */
 public final class PageLayout {
@@ -21,119 +25,53 @@ public final class PageLayout {
             "frame-ancestors 'none'",
             "base-uri 'none'");
 
-    private static final DateTimeFormatter CLOCK =
-            DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneOffset.UTC);
+    /** The templates in {@code src/main/jte}, one method each. They escape every value that is not itself a template. */
+    public static final Templates TEMPLATES = new StaticTemplates();
 
     private PageLayout() {}
 
-    /** A menu item. */
-    record Item(String path, String title, boolean isCurrent) {}
-
-    /** Renders a page without the menu, for login and error pages. */
-    public static Response small(int status, String title, Html main) {
-        return response(status, head(title).plus(Html.of("""
-                <body class="small">
-                <main id="main">
-                <p class="brand">Kelp</p>
-                <h1>{}</h1>
-                {}
-                </main>
-                </body></html>
-                """, title, main)));
-    }
-
     /**
-     * Renders a full page.
+     * What surrounds the main part of a page.
      *
-     * @param isRefreshed whether the script auto-refreshes the page; a form response, such as a new secret key, is
-     *     shown only once
+     * @param menu the items that the user may open
+     * @param path the path of the page
+     * @param isRefreshed whether the script auto-refreshes the page; a form response, such as a new secret key, is shown only once
      */
-    static Response page(
-            int status,
+    public record Frame(
             String title,
-            List<Item> menu,
+            List<Menu> menu,
+            String path,
             String user,
             String notice,
             String command,
             Instant now,
-            boolean isRefreshed,
-            Html main) {
-        Html links = Html.join(menu.stream()
-                .map(item -> Html.of(
-                        "<li><a href=\"{}\"{}>{}</a></li>",
-                        item.path,
-                        item.isCurrent ? new Html(" aria-current=\"page\"") : Html.NONE,
-                        item.title)));
-        return response(
-                status,
-                head(title)
-                        .plus(Html.of(
-                                """
-                <body>
-                <a class="skip" href="#main">Skip to content</a>
-                <header>
-                <p class="brand"><a href="./">Kelp</a></p>
-                <form class="search" role="search" action="search"><input type="search" name="q" placeholder="Search"
-                aria-label="Search the console" spellcheck="false"></form>
-                <nav aria-label="Main"><ul>
-                {}
-                </ul></nav>
-                <form class="account" method="post" action="logout"><a href="sessions" title="Logged in as {}. View sessions">{}</a>
-                <button type="button" data-theme-switch hidden>Dark</button><button>Log out</button></form>
-                </header>
-                <div class="content">
-                <p id="notice" role="status">{}</p>
-                <main id="main" tabindex="-1">
-                <h1>{}</h1>
-                {}
-                </main>
-                <footer>
-                {}
-                <p>Kelp {} · Last updated <time{} datetime="{}" data-format="time">{} UTC</time></p>
-                </footer>
-                </div>
-                </body></html>
-                """,
-                                links,
-                                user,
-                                user,
-                                notice,
-                                title,
-                                main,
-                                command.isEmpty()
-                                        ? Html.NONE
-                                        : Html.of(
-                                                "<p class=\"command\">Equivalent <code>weed shell</code> command: <code>{}</code></p>",
-                                                command),
-                                KelpVersion.RELEASE,
-                                new Html(" id=\"as-of\"").when(isRefreshed),
-                                now,
-                                CLOCK.format(now))));
+            boolean isRefreshed) {
+        public Collection<List<Menu>> groups() {
+            return menu.stream()
+                    .collect(Collectors.groupingBy(Menu::group, TreeMap::new, Collectors.toList()))
+                    .values();
+        }
+
+        public boolean isCurrent(Menu item) {
+            return item.includes(path);
+        }
     }
 
-    private static Html head(String title) {
-        return Html.of("""
-                <!DOCTYPE html>
-                <html lang="en">
-                <head>
-                <meta charset="utf-8">
-                <meta name="viewport" content="width=device-width, initial-scale=1">
-                <meta name="color-scheme" content="light dark">
-                <title>{} · Kelp</title>
-                <link rel="icon" href="icon.svg">
-                <link rel="stylesheet" href="console.css">
-                <script src="theme.js"></script>
-                <script type="module" src="console.js"></script>
-                </head>
-                """, title);
+    /** Renders a page without the menu, for login and error pages. */
+    public static Response small(int status, String title, Content main) {
+        return response(status, TEMPLATES.layoutSmall(title, main));
     }
 
-    private static Response response(int status, Html html) {
+    static Response page(int status, Frame frame, Content main) {
+        return response(status, TEMPLATES.layoutPage(frame, main));
+    }
+
+    private static Response response(int status, JteModel html) {
         return withSecurityHeaders(Response.of(status)
                         .header("Content-Type", "text/html; charset=utf-8")
                         .header("Cache-Control", "no-store")
                         .header("Content-Security-Policy", POLICY))
-                .body(html.text());
+                .body(html.render());
     }
 
     /** Adds the security headers required on every console response. */

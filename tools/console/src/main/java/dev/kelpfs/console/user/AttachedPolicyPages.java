@@ -1,18 +1,18 @@
 package dev.kelpfs.console.user;
 
-import dev.kelpfs.console.page.Html;
+import static dev.kelpfs.console.page.PageLayout.TEMPLATES;
+
+import dev.kelpfs.console.bucket.BucketPolicy;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
-import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Table;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.protocol.ResponseDocument;
+import gg.jte.Content;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The policies of a user or group: attaches and detaches managed policies, and edits inline policies. */
 final class AttachedPolicyPages {
@@ -26,90 +26,35 @@ final class AttachedPolicyPages {
 
     List<Page> all() {
         return List.of(
-                Page.of("policy-attach", "", this::attach),
-                Page.of("policy-detach", "", this::detach),
-                Page.of("inline-policy", "", this::show),
-                Page.of("inline-policy-save", "", this::store),
-                Page.of("inline-policy-delete", "", this::delete));
+                Page.of("policy-attach", this::attach),
+                Page.of("policy-detach", this::detach),
+                Page.of("inline-policy", this::show),
+                Page.of("inline-policy-save", this::store),
+                Page.of("inline-policy-delete", this::delete));
     }
 
     /** Renders the policies section of the user or group page. */
-    Html of(PageContext context, PolicyHolder holder) throws IOException {
-        List<Html> rows = new ArrayList<>();
-        Set<String> attached = new HashSet<>();
-        boolean maySee = context.session().mayAnywhere("iam:GetPolicy");
-        boolean mayAttach = context.session().mayAnywhere("iam:Attach" + holder.kind() + "Policy");
-        boolean mayWrite = context.session().mayAnywhere("iam:Put" + holder.kind() + "Policy");
-        for (ResponseDocument policy : attached(context, holder)) {
-            String arn = policy.text("PolicyArn");
-            attached.add(arn);
-            rows.add(Html.of(
-                    """
-                    <tr><th scope="row">{}<td>Managed<td>{}
-                    """,
-                    name(PageLinks.to("policy", "arn", arn), policy.text("PolicyName"), maySee),
-                    Html.of("""
-                    <form method="post" action="policy-detach" class="line tight">{}
-                    <input type="hidden" name="policy" value="{}"><button>Detach</button></form>
-                    """, fields(holder), arn).when(mayAttach)));
-        }
-        for (ResponseDocument policy : inline(context, holder)) {
-            String name = policy.text();
-            rows.add(Html.of(
-                    """
-                    <tr><th scope="row">{}<td>Inline<td>{}
-                    """,
-                    name(link(holder, name), name, mayWrite),
-                    Html.of("""
-                    <form method="post" action="inline-policy-delete" class="line tight">{}<input type="hidden" name="policy" value="{}">
-                    <button class="danger" data-confirm="Delete this policy?">Delete</button></form>
-                    """, fields(holder), name).when(mayWrite)));
-        }
-        return Html.of(
-                """
-                <section><h2>Policies</h2>{}
-                {}{}</section>
-                """,
-                Table.of("Policies", List.of("Name", "Type", "-Actions"), rows, "No policies."),
-                mayAttach ? attachForm(context, holder, attached) : Html.NONE,
-                Html.of(
-                                "<p><a class=\"button\" href=\"{}\">Create inline policy for {}</a></p>",
-                                link(holder, ""),
-                                holder.name())
-                        .when(mayWrite));
+    Content of(PageContext context, PolicyHolder holder) throws IOException {
+        List<ResponseDocument> managed = attached(context, holder);
+        return TEMPLATES.userAttachedPolicies(
+                context.session(),
+                holder,
+                managed,
+                inline(context, holder).stream().map(ResponseDocument::text).toList(),
+                attachable(context, managed));
     }
 
-    private static Html name(String link, String name, boolean maySee) {
-        return maySee ? Html.of("<a href=\"{}\">{}</a>", link, name) : Html.of("{}", name);
-    }
-
-    private static Html fields(PolicyHolder holder) {
-        return Html.of(
-                "<input type=\"hidden\" name=\"kind\" value=\"{}\"><input type=\"hidden\" name=\"principal\" value=\"{}\">",
-                holder.kind(),
-                holder.name());
-    }
-
-    private static String link(PolicyHolder holder, String policy) {
-        return PageLinks.to("inline-policy", "kind", holder.kind(), "principal", holder.name(), "policy", policy);
-    }
-
-    /** Renders a selector of the managed policies not yet attached; nothing if the user may not list policies. */
-    private Html attachForm(PageContext context, PolicyHolder holder, Set<String> attached) throws IOException {
-        List<Html> options = new ArrayList<>();
+    /** Returns the managed policies that are not yet attached; none if the user may not list policies. */
+    private List<ResponseDocument> attachable(PageContext context, List<ResponseDocument> attached) throws IOException {
+        Set<String> arns =
+                attached.stream().map(policy -> policy.text("PolicyArn")).collect(Collectors.toSet());
         try {
-            for (ResponseDocument policy :
-                    iam.call(context, "ListPolicies", "MaxItems", MAX_ITEMS).members("Policies")) {
-                if (attached.contains(policy.text("Arn"))) continue;
-                options.add(Html.of("<option value=\"{}\">{}", policy.text("Arn"), policy.text("PolicyName")));
-            }
+            return iam.call(context, "ListPolicies", "MaxItems", MAX_ITEMS).members("Policies").stream()
+                    .filter(policy -> !arns.contains(policy.text("Arn")))
+                    .toList();
         } catch (HttpException e) {
-            return Html.NONE;
+            return List.of();
         }
-        return Html.of("""
-                <form method="post" action="policy-attach" class="line">{}<select name="policy" aria-label="Managed policy">{}</select>
-                <button>Attach policy</button></form>
-                """, fields(holder), Html.join(options)).when(!options.isEmpty());
     }
 
     private Response attach(PageContext context) throws IOException {
@@ -137,30 +82,17 @@ final class AttachedPolicyPages {
         PolicyHolder holder =
                 new PolicyHolder(context.requiredParameter("kind"), context.requiredParameter("principal"));
         String policy = context.parameter("policy");
-        Html name = policy.isEmpty()
-                ? PolicyPages.nameField()
-                : Html.of("<input type=\"hidden\" name=\"policy\" value=\"{}\">", policy);
         return context.show(
                 policy.isEmpty() ? "Create inline policy for " + holder.name() : policy,
                 "",
-                Html.of(
-                        """
-                <nav class="path" aria-label="Breadcrumb"><ol><li><a href="{}">{}</a></ol></nav>
-                <form method="post" action="inline-policy-save" class="stack">{}{}{}
-                <p><button class="primary">Save policy</button></p></form>
-                """,
-                        holder.link(),
-                        holder.name(),
-                        fields(holder),
-                        name,
-                        PolicyPages.editor(
-                                policy.isEmpty() ? PolicyPages.EXAMPLE : document(context, holder, policy))));
+                TEMPLATES.userInlinePolicy(
+                        holder, policy, policy.isEmpty() ? PolicyPages.EXAMPLE : document(context, holder, policy)));
     }
 
     private Response store(PageContext context) throws IOException {
         PolicyHolder holder = PolicyHolder.ofForm(context);
         String policy = context.required("policy");
-        String document = context.required("document");
+        String document = BucketPolicy.withoutPlaceholder(context.required("document"));
         context.audit("inline policy " + policy + " for " + holder + " saved: " + document);
         iam.call(context, holder, "Put*Policy", "PolicyName", policy, "PolicyDocument", document);
         return context.done("Inline policy saved.", holder.link());

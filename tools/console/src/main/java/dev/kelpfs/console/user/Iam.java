@@ -13,6 +13,7 @@ import dev.kelpfs.identity.protocol.Service;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -63,5 +64,10 @@ final class Iam {
                 action.replace("*", holder.kind()),
                 Stream.concat(Stream.of(holder.parameter(), holder.name()), Stream.of(parameters))
                         .toArray(String[]::new));
+    }
+
+    /** Returns one field of each member of a list in a response. */
+    static List<String> texts(ResponseDocument response, String list, String field) {
+        return response.members(list).stream().map(member -> member.text(field)).toList();
     }
 }

@@ -1,101 +1,129 @@
 package dev.kelpfs.console.user;
 
-import dev.kelpfs.console.page.Amounts;
-import dev.kelpfs.console.page.Html;
+import static dev.kelpfs.console.page.PageLayout.TEMPLATES;
+
+import dev.kelpfs.console.bucket.PublicEndpoint;
+import dev.kelpfs.console.bucket.UserStorage;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
-import dev.kelpfs.console.page.Table;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.protocol.ResponseDocument;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Access key pages: last-used times, creation, deactivation and deletion. */
-final class KeyPages {
-    private final Iam iam;
+public final class KeyPages {
 
-    KeyPages(Iam iam) {
+    private static final String USERS_PER_PAGE = "50";
+
+    private final Iam iam;
+    private final UserStorage storage;
+    private final PublicEndpoint endpoint;
+
+    /**
+     * An access key in a list.
+     *
+     * @param isUseKnown whether the viewer may see when the key was last used
+     */
+    public record Key(String id, String user, boolean isActive, boolean isUseKnown, Optional<Instant> lastUse) {}
+
+    KeyPages(Iam iam, UserStorage storage, PublicEndpoint endpoint) {
         this.iam = iam;
+        this.storage = storage;
+        this.endpoint = endpoint;
     }
 
     List<Page> all() {
-        return List.of(Page.of("key-create", "", this::create), Page.of("key-change", "", this::change));
+        return List.of(
+                Page.of("keys", this::list),
+                Page.of("key-create", this::create),
+                Page.of("bucket-key-create", this::createForBucket),
+                Page.of("key-change", this::change));
     }
 
-    Html of(PageContext context, String user) throws IOException {
-        boolean mayChange = context.session().mayAnywhere("iam:UpdateAccessKey");
-        List<Html> rows = new ArrayList<>();
+    private Response list(PageContext context) throws IOException {
+        List<Key> keys = new ArrayList<>();
+        String next = "";
+        if (context.session().mayAnywhere("iam:ListUsers") && context.session().mayAnywhere("iam:ListAccessKeys")) {
+            ResponseDocument page =
+                    iam.call(context, "ListUsers", "MaxItems", USERS_PER_PAGE, "Marker", context.parameter("after"));
+            for (String user : Iam.texts(page, "Users", "UserName")) keys.addAll(of(context, user));
+            next = page.text("Marker");
+        } else if (context.session().identity().principal().isUser()) {
+            keys.addAll(of(context, UserPages.ownName(context.session())));
+        }
+        List<String> buckets =
+                context.session().mayAnywhere("iam:CreateUser") ? storage.bucketNames(context.session()) : List.of();
+        return context.show(
+                "Access keys",
+                "",
+                TEMPLATES.userKeys(
+                        context.session(),
+                        keys,
+                        next,
+                        buckets,
+                        endpoint.of(context).toString()));
+    }
+
+    List<Key> of(PageContext context, String user) throws IOException {
+        List<Key> keys = new ArrayList<>();
         for (ResponseDocument key :
                 iam.call(context, "ListAccessKeys", "UserName", user).members("AccessKeyMetadata")) {
             String id = key.text("AccessKeyId");
             boolean isActive = key.text("Status").equals("Active");
-            rows.add(Html.of(
-                    """
-                    <tr><th scope="row"><code>{}</code><td>{}<td>{}<td>{}
-                    """,
-                    id,
-                    Table.state(isActive ? "good" : "warning", isActive ? "Active" : "Inactive"),
-                    lastUse(context, id),
-                    Html.of("""
-                    <form method="post" action="key-change" class="line tight">
-                    <input type="hidden" name="user" value="{}"><input type="hidden" name="key" value="{}">
-                    <button name="to" value="{}">{}</button><button name="to" value="Deleted" class="danger"
-                    data-confirm="Delete this access key? Applications that use it will lose access.">
-                    Delete</button></form>
-                    """, user, id, isActive ? "Inactive" : "Active", isActive ? "Deactivate" : "Activate")
-                            .when(mayChange)));
+            try {
+                String time = iam.call(context, "GetAccessKeyLastUsed", "AccessKeyId", id)
+                        .text("LastUsedDate");
+                keys.add(new Key(
+                        id,
+                        user,
+                        isActive,
+                        true,
+                        time.isEmpty() ? Optional.empty() : Optional.of(Instant.parse(time))));
+            } catch (HttpException e) {
+                keys.add(new Key(id, user, isActive, false, Optional.empty()));
+            }
         }
-        return Html.of(
-                """
-                <section><h2>Access keys</h2>{}{}</section>
-                """,
-                Table.of(
-                        "Access keys",
-                        List.of("Access key ID", "Status", "Last used", "-Actions"),
-                        rows,
-                        "No access keys. " + user + " cannot log in without one."),
-                Html.of("""
-                <form method="post" action="key-create"><input type="hidden" name="user" value="{}">
-                <button class="primary">Create access key</button>
-                </form>""", user).when(context.session().mayAnywhere("iam:CreateAccessKey")));
+        return keys;
     }
 
-    private Html lastUse(PageContext context, String key) throws IOException {
+    private Response create(PageContext context) throws IOException {
+        String user = context.required("user");
+        context.audit("access key created for user " + user);
+        return createAndShow(context, user, endpoint.of(context));
+    }
+
+    /** Creates a user that can access one bucket, and a key for it. */
+    private Response createForBucket(PageContext context) throws IOException {
+        String user = context.required("name");
+        String bucket = context.required("bucket");
+        BucketAccess access = BucketAccess.parse(context.required("access"));
+        String policy = access.policy(bucket);
+        URI url = endpoint.of(context);
+        context.audit("user " + user + " created with an access key for bucket " + bucket + ": " + access.title());
+        iam.call(context, "CreateUser", "UserName", user);
         try {
-            String time = iam.call(context, "GetAccessKeyLastUsed", "AccessKeyId", key)
-                    .text("LastUsedDate");
-            return time.isEmpty() ? Html.of("<span class=\"muted\">Never</span>") : Amounts.time(Instant.parse(time));
+            iam.call(context, "PutUserPolicy", "UserName", user, "PolicyName", bucket, "PolicyDocument", policy);
+            return createAndShow(context, user, url);
         } catch (HttpException e) {
-            return Html.of("–");
+            throw new HttpException(e.status(), "user " + user + " was created, but has no access key: " + e.reason());
         }
     }
 
     /** Creates a key and shows its secret, which cannot be retrieved later. */
-    private Response create(PageContext context) throws IOException {
-        String user = context.required("user");
-        context.audit("access key created for user " + user);
+    private Response createAndShow(PageContext context, String user, URI url) throws IOException {
         ResponseDocument key = iam.call(context, "CreateAccessKey", "UserName", user);
-        String id = key.text("AccessKeyId");
-        String secret = key.text("SecretAccessKey");
         return context.show(
                 "Access key created for " + user,
                 "",
-                Html.of("""
-                <p><strong>Save the secret key now. You cannot view it again later.</strong></p>
-                <dl class="properties"><dt>Access key<dd><code>{}</code><dt>Secret key<dd><code>{}</code></dl>
-                <h2>Environment variables</h2><pre tabindex="0" aria-label="Environment variables">export AWS_ACCESS_KEY_ID={}
-                export AWS_SECRET_ACCESS_KEY={}
-                export AWS_DEFAULT_REGION=us-east-1</pre>
-                <h2>rclone configuration</h2><pre tabindex="0" aria-label="rclone configuration">[kelp]
-                type = s3
-                provider = Other
-                access_key_id = {}
-                secret_access_key = {}</pre>
-                <p><a class="button" href="{}">Done</a></p>
-                """, id, secret, id, secret, id, secret, UserPages.link(user)));
+                TEMPLATES.userNewKey(
+                        user,
+                        new ClientSettings(url.toString(), key.text("AccessKeyId"), key.text("SecretAccessKey"))));
     }
 
     private Response change(PageContext context) throws IOException {

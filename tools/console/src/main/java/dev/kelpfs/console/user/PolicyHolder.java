@@ -10,11 +10,11 @@ import java.io.IOException;
  *
  * @param kind {@code User} or {@code Group}, as spelled in IAM action names
  */
-record PolicyHolder(String kind, String name) {
+public record PolicyHolder(String kind, String name) {
     static final String USER = "User";
     static final String GROUP = "Group";
 
-    PolicyHolder {
+    public PolicyHolder {
         if (!kind.equals(USER) && !kind.equals(GROUP))
             throw new HttpException(400, "kind must be User or Group, got " + kind);
     }
@@ -30,8 +30,13 @@ record PolicyHolder(String kind, String name) {
     }
 
     /** Returns the URL of the holder's page. */
-    String link() {
+    public String link() {
         return PageLinks.to(kind.equals(USER) ? "user" : "group", "name", name);
+    }
+
+    /** Returns the URL of an inline policy, or of the form for a new one if the name is empty. */
+    public String inlinePolicyLink(String policy) {
+        return PageLinks.to("inline-policy", "kind", kind, "principal", name, "policy", policy);
     }
 
     /** Returns a label such as {@code group writers}. */

@@ -1,9 +1,12 @@
 package dev.kelpfs.console.user;
 
-import dev.kelpfs.console.page.Html;
+import static dev.kelpfs.console.page.PageLayout.TEMPLATES;
+
+import dev.kelpfs.console.bucket.BucketPolicy;
+import dev.kelpfs.console.bucket.UserStorage;
 import dev.kelpfs.console.page.PageContext;
-import dev.kelpfs.console.page.Table;
 import dev.kelpfs.identity.protocol.ResponseDocument;
+import gg.jte.Content;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,38 +23,26 @@ public final class PolicySimulatorPage {
             List.of("Edit bucket policy", "s3:PutBucketPolicy", ""));
 
     private final Iam iam;
-    private final BucketPolicies policies;
 
-    /** Looks up bucket policies. */
-    @FunctionalInterface
-    public interface BucketPolicies {
-        /**
-         * Returns the policy document as visible to the logged-in user, or an empty string if there is none or access
-         * is denied.
-         */
-        String of(PageContext context, String bucket);
-    }
+    private final UserStorage storage;
 
-    PolicySimulatorPage(Iam iam, BucketPolicies policies) {
+    /** The decision on one action. */
+    public record Result(String action, boolean isAllowed, String reason) {}
+
+    PolicySimulatorPage(Iam iam, UserStorage storage) {
         this.iam = iam;
-        this.policies = policies;
+        this.storage = storage;
     }
 
-    Html of(PageContext context, String user) throws IOException {
+    Content of(PageContext context, String user) throws IOException {
         String bucket = context.parameter("bucket");
-        return Html.of("""
-                <section id="simulator"><h2>Policy simulator for {}</h2>
-                <form method="get" action="user#simulator" class="line"><input type="hidden" name="name" value="{}">
-                <input name="bucket" value="{}" required placeholder="Bucket" aria-label="Bucket" spellcheck="false">
-                <button>Run simulation</button>
-                </form>{}</section>
-                """, user, user, bucket, bucket.isEmpty() ? Html.NONE : table(context, user, bucket));
+        return TEMPLATES.userSimulator(user, bucket, bucket.isEmpty() ? List.of() : simulate(context, user, bucket));
     }
 
-    private Html table(PageContext context, String user, String bucket) throws IOException {
+    private List<Result> simulate(PageContext context, String user, String bucket) throws IOException {
         String arn = iam.call(context, "GetUser", "UserName", user).text("Arn");
-        String policy = policies.of(context, bucket);
-        List<Html> rows = new ArrayList<>();
+        String policy = BucketPolicy.of(storage, context.session(), bucket);
+        List<Result> rows = new ArrayList<>();
         for (List<String> check : CHECKS) {
             ResponseDocument result = iam.call(
                     context,
@@ -66,16 +57,15 @@ public final class PolicySimulatorPage {
                     policy);
             boolean isAllowed = result.text("EvalDecision").equals("allowed");
             String reason = result.text("SourcePolicyId");
-            rows.add(Html.of(
-                    "<tr><th scope=\"row\">{}<td>{}<td class=\"muted\">{}",
+            rows.add(new Result(
                     check.getFirst(),
-                    Table.state(isAllowed ? "good" : "bad", isAllowed ? "Allowed" : "Denied"),
+                    isAllowed,
                     reason.isEmpty()
                             ? isAllowed
                                     ? "Allowed by permissions granted directly to the user"
                                     : "Implicitly denied (no matching statement)"
                             : reason.replace("ResourcePolicy", "Bucket policy")));
         }
-        return Table.of("Simulation results", List.of("Action", "Decision", "Reason"), rows, "");
+        return rows;
     }
 }

@@ -1,13 +1,12 @@
 package dev.kelpfs.console.user;
 
+import static dev.kelpfs.console.page.PageLayout.TEMPLATES;
+
 import dev.kelpfs.admin.ConsoleSession;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.login.LoginSessions;
-import dev.kelpfs.console.page.Amounts;
-import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
-import dev.kelpfs.console.page.Table;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
@@ -25,7 +24,7 @@ public final class SessionPages {
     }
 
     public List<Page> all() {
-        return List.of(Page.of(PATH, "", this::list), Page.of("session-revoke", "", this::end));
+        return List.of(Page.of(PATH, this::list), Page.of("session-revoke", this::end));
     }
 
     private static boolean seesAll(LoginSession session) {
@@ -38,47 +37,11 @@ public final class SessionPages {
 
     private Response list(PageContext context) throws IOException {
         List<ConsoleSession> all = visible(context);
-        List<Html> rows = all.stream()
-                .limit(MAX_ROWS)
-                .map(each -> row(each, each.id().equals(context.session().id())))
-                .toList();
         return context.show(
                 "Active sessions",
                 seesAll(context.session()) ? "console.session.list" : "",
-                Html.of(
-                        """
-                {}{}
-                <p class="muted">Sessions expire after 12 hours, after 1 hour of inactivity,
-                or when their access key is deactivated or deleted.</p>
-                """,
-                        Table.of(
-                                "Sessions",
-                                List.of("User", "Last active", "Client", "Login method", "Started", "-Revoke"),
-                                rows,
-                                "No active sessions."),
-                        Html.of(
-                                        "<p>Showing the {} most recently active of {} sessions.</p>",
-                                        MAX_ROWS,
-                                        Amounts.grouped(all.size()))
-                                .when(all.size() > MAX_ROWS)));
-    }
-
-    private static Html row(ConsoleSession session, boolean isCurrent) {
-        return Html.of(
-                """
-                <tr><th scope="row">{}<td>{}<td>{} <span class="muted">{}</span><td>{}<td>{}<td>{}
-                """,
-                session.user(),
-                isCurrent ? "Current session" : Amounts.time(session.used()),
-                session.origin().address(),
-                session.origin().browser(),
-                session.loginMethod(),
-                Amounts.time(session.started()),
-                Html.of("""
-                <form method="post" action="session-revoke"><input type="hidden" name="id" value="{}"><button
-                class="danger" aria-label="Revoke session for {} from {}">Revoke</button></form>
-                """, session.id(), session.user(), session.origin().address())
-                        .when(!isCurrent));
+                TEMPLATES.userSessions(
+                        context.session(), all.stream().limit(MAX_ROWS).toList(), all.size()));
     }
 
     private Response end(PageContext context) throws IOException {

@@ -1,12 +1,13 @@
 package dev.kelpfs.console.user;
 
+import static dev.kelpfs.console.page.PageLayout.TEMPLATES;
+
+import dev.kelpfs.console.bucket.PublicEndpoint;
+import dev.kelpfs.console.bucket.UserStorage;
 import dev.kelpfs.console.login.LoginSession;
-import dev.kelpfs.console.page.Amounts;
-import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.page.Table;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.AccountName;
@@ -14,7 +15,6 @@ import dev.kelpfs.identity.BuiltInPolicies;
 import dev.kelpfs.identity.action.IamApi;
 import dev.kelpfs.identity.protocol.ResponseDocument;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,31 +40,33 @@ public final class UserPages {
      *
      * @param api the IAM API, which enforces each user's permissions
      */
-    public UserPages(IamApi api, PolicySimulatorPage.BucketPolicies bucketPolicies) {
+    public UserPages(IamApi api, UserStorage storage, PublicEndpoint endpoint) {
         this.iam = new Iam(api);
-        this.keys = new KeyPages(iam);
-        this.simulator = new PolicySimulatorPage(iam, bucketPolicies);
+        this.keys = new KeyPages(iam, storage, endpoint);
+        this.simulator = new PolicySimulatorPage(iam, storage);
         this.policies = new AttachedPolicyPages(iam);
         this.groups = new GroupPages(iam, policies);
     }
 
     private static Map<String, String> roles() {
         Map<String, String> roles = new LinkedHashMap<>();
-        roles.put("writer", "S3 read/write");
-        roles.put("reader", "S3 read-only");
-        roles.put("viewer", "Viewer (S3 read-only, view cluster)");
-        roles.put("operator", "Operator (S3 read/write, repair cluster)");
-        roles.put("administrator", "Administrator (full access)");
+        // The first one is the default.
         roles.put("none", "No permissions");
+        roles.put("reader", "Read all buckets");
+        roles.put("writer", "Read and write all buckets");
+        roles.put("viewer", "Viewer (read all buckets, view cluster)");
+        roles.put("operator", "Operator (write all buckets, repair cluster)");
+        roles.put("administrator", "Administrator (full access)");
+
         return roles;
     }
 
     public List<Page> all() {
         List<Page> all = new ArrayList<>(List.of(
-                Page.of("users", "Users", this::list),
-                Page.of("user", "", this::show),
-                Page.of("user-create", "", this::create),
-                Page.of("user-delete", "", this::delete)));
+                Page.of("users", this::list),
+                Page.of("user", this::show),
+                Page.of("user-create", this::create),
+                Page.of("user-delete", this::delete)));
         all.addAll(keys.all());
         all.addAll(policies.all());
         all.addAll(groups.all());
@@ -77,24 +79,14 @@ public final class UserPages {
     }
 
     /** Returns the logged-in user's IAM name, which omits the account prefix for users in a separate account. */
-    private static String ownName(LoginSession session) {
+    static String ownName(LoginSession session) {
         return AccountName.of(session.user()).name();
     }
 
     private Response list(PageContext context) throws IOException {
-        List<Html> rows = new ArrayList<>();
-        String next;
+        ResponseDocument page;
         try {
-            ResponseDocument page = iam.call(context, "ListUsers", "Marker", context.parameter("after"));
-            for (ResponseDocument user : page.members("Users")) {
-                rows.add(Html.of(
-                        "<tr><th scope=\"row\"><a href=\"{}\">{}</a><td>{}<td><code>{}</code>",
-                        link(user.text("UserName")),
-                        user.text("UserName"),
-                        Amounts.time(Instant.parse(user.text("CreateDate"))),
-                        user.text("Arn")));
-            }
-            next = page.text("Marker");
+            page = iam.call(context, "ListUsers", "Marker", context.parameter("after"));
         } catch (HttpException e) {
             // Users who cannot list users can still view their own page.
             boolean isUser = context.session().identity().principal().isUser();
@@ -104,28 +96,11 @@ public final class UserPages {
         return context.show(
                 "Users",
                 "s3.user.list",
-                Html.of(
-                        """
-                {}{}{}
-                <p>Use <a href="groups">groups</a> and <a href="policies">policies</a> to manage permissions for many users.
-                View <a href="sessions">active console sessions</a>.</p>
-                """,
-                        context.session().mayAnywhere("iam:CreateUser") ? createForm() : Html.NONE,
-                        Table.of("Users", List.of("Name", "Created", "ARN"), rows, "No users yet."),
-                        Table.more(PageLinks.to("users", "after", next), "Next page")
-                                .when(!next.isEmpty())));
-    }
-
-    private static Html createForm() {
-        return Html.of(
-                """
-                <form method="post" action="user-create" class="line"><input name="name" required maxlength="64"
-                pattern="[A-Za-z0-9_+=,.@\\-]+"
-                 placeholder="User name" aria-label="User name" spellcheck="false">
-                <label>Permissions <select name="role">{}</select></label><button class="primary">Create user</button></form>
-                """,
-                Html.join(ROLES.entrySet().stream()
-                        .map(role -> Html.of("<option value=\"{}\">{}", role.getKey(), role.getValue()))));
+                TEMPLATES.userList(
+                        page.members("Users"),
+                        page.text("Marker"),
+                        ROLES,
+                        context.session().mayAnywhere("iam:CreateUser")));
     }
 
     /** Returns the URL of the user with exactly this name, or empty if there is none or access is denied. */
@@ -181,41 +156,19 @@ public final class UserPages {
     private Response show(PageContext context) throws IOException {
         LoginSession session = context.session();
         String name = context.parameter("name").isEmpty() ? ownName(session) : context.parameter("name");
-        boolean maySeeGroups = session.mayAnywhere("iam:GetGroup");
-        List<Html> groups = iam.call(context, "ListGroupsForUser", "UserName", name).members("Groups").stream()
-                .map(group -> group.text("GroupName"))
-                .map(group -> maySeeGroups
-                        ? Html.of("<a href=\"{}\">{}</a>", GroupPages.link(group), group)
-                        : Html.of("{}", group))
-                .toList();
         return context.show(
                 name,
                 PageContext.command("s3.user.show -name=", name),
-                Html.of(
-                        """
-                {}
-                <dl class="properties"><dt>Groups<dd>{}{}</dl>
-                {}
-                {}
-                {}
-                {}
-                """,
-                        Html.of("<nav class=\"path\" aria-label=\"Breadcrumb\"><ol><li><a"
-                                        + " href=\"users\">Users</a></ol></nav>")
-                                .when(session.mayAnywhere("iam:ListUsers")),
-                        groups.isEmpty() ? "None" : Html.join(groups),
-                        new Html("<dt>Console<dd><a href=\"sessions\">Your sessions</a>")
-                                .when(name.equals(ownName(session))),
+                TEMPLATES.userDetails(
+                        session,
+                        name,
+                        name.equals(ownName(session)),
+                        Iam.texts(iam.call(context, "ListGroupsForUser", "UserName", name), "Groups", "GroupName"),
                         keys.of(context, name),
                         policies.of(context, new PolicyHolder(PolicyHolder.USER, name)),
-                        session.mayAnywhere("iam:SimulatePrincipalPolicy") ? simulator.of(context, name) : Html.NONE,
-                        Html.of("""
-                <details class="menu danger"><summary>Delete user</summary><form method="post" action="user-delete" class="stack">
-                <input type="hidden" name="name" value="{}">
-                <p>Applications that use access keys belonging to {} will lose access immediately.</p>
-                <button class="danger">Delete {}</button></form></details>
-                """, name, name, name)
-                                .when(!name.equals(ownName(session)) && session.mayAnywhere("iam:DeleteUser"))));
+                        session.mayAnywhere("iam:SimulatePrincipalPolicy")
+                                ? Optional.of(simulator.of(context, name))
+                                : Optional.empty()));
     }
 
     private Response delete(PageContext context) throws IOException {
