@@ -45,10 +45,10 @@ final class Deletes {
         boolean isDirectory = EntryMode.isDirectory(current.get());
         boolean isBucket = isDirectory && buckets.isBucket(path);
         // A replicated namespace deletes the objects one by one and then the empty volumes: the masters could not tell
-        // a
-        // deposed leader's late request to drop the collection from a current one, and would drop a recreated bucket.
+        // a deposed leader's late request to drop the collection from a current one, and would drop a recreated bucket.
         boolean isHeld = isBucket && holdsData(change, path);
         boolean dropsCollection = isBucket && !isHeld && !change.isReplicated() && isOnlyOwner(path, current.get());
+        boolean isLinked = false;
         if (isDirectory) {
             if (!options.recursive() && !change.entries.isEmpty(path))
                 throw new NamespaceException(Reason.NOT_EMPTY, path);
@@ -56,6 +56,8 @@ final class Deletes {
             change.requireNoSnapshots(path);
             store.requireListableTree(path);
             guard.requireRemovableBelow(path, change);
+            isLinked = dropsCollection && LinkedBuckets.hasLinks(change, path);
+            dropsCollection &= !isLinked;
             clear(
                     change,
                     path,
@@ -66,8 +68,9 @@ final class Deletes {
         if (dropsCollection) change.steps().deleteCollection(path.name());
         else if (isBucket && change.isReplicated() && !isShared(path, current.get()))
             change.steps().pruneCollection(path.name());
-        else if (isHeld && !change.isReplicated()) change.steps().pruneCollection(path.name());
+        else if (isLinked || (isHeld && !change.isReplicated())) change.steps().pruneCollection(path.name());
         if (isHeld) change.steps().pruneCollectionLater(path);
+        if (isBucket) LinkedBuckets.forget(change, path);
     }
 
     /** Returns whether a bucket's collection has held data, or would have once the bucket's files are deleted. */
@@ -90,6 +93,11 @@ final class Deletes {
         Optional<Entry> current = change.entries.find(path);
         if (current.isPresent()) guard.requireRemovable(path, current.get(), change);
         guard.requireRemovableBelow(path, change);
+        if (buckets.isBucket(path) && LinkedBuckets.hasLinks(change, path))
+            throw new NamespaceException(
+                    Reason.INVALID,
+                    "files outside " + path
+                            + " may be hard links to its data; delete the bucket instead of its collection");
     }
 
     /**
@@ -176,6 +184,7 @@ final class Deletes {
         if (EntryMode.isDirectory(entry)) change.requireNoSnapshots(path);
         change.steps().delete(path, entry, deletesData, origin);
         boolean unneeded = HardLinks.removed(change.steps(), entry, change.entries.nowSeconds());
+        if (!unneeded) LinkedBuckets.unlinked(change, buckets, path);
         if (unneeded && deletesData && !guard.rule(path).getDisableChunkDeletion()) {
             change.steps().releaseData(path, buckets.isInUpload(path), entry.getChunksList(), List.of());
         }

@@ -140,4 +140,9 @@ final class Entries {
             throw new IOException("shared state of hard link \"" + entry.getName() + "\" is corrupt", e);
         }
     }
+
+    /** Reads a key-value row. */
+    Optional<ByteString> value(ByteString key) throws IOException {
+        return reader.get().value(key);
+    }
 }

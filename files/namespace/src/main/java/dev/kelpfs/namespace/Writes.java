@@ -92,6 +92,7 @@ final class Writes {
         List<FileChunk> candidates = new ArrayList<>(all == visible ? List.of() : all.getChunksList());
         boolean isUnneeded = HardLinks.replaced(change.steps(), current, stored, change.entries.nowSeconds());
         if (isUnneeded) current.ifPresent(old -> candidates.addAll(old.getChunksList()));
+        else LinkedBuckets.unlinked(change, buckets, path);
         List<FileChunk> dropped = EntryRules.dropped(candidates, stored);
         boolean keepsData = rule.getDisableChunkDeletion() && !options.isSameContent();
         if (!keepsData)

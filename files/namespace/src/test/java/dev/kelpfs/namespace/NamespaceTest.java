@@ -632,6 +632,28 @@ class NamespaceTest {
         assertThat(deleted).extracting(DataDeletion::getChunksCount).containsExactly(1, 1, 1, 0, 1);
     }
 
+    /** SeaweedFS's mount links with two requests, so the filer cannot see that the names are in different buckets. */
+    @Test
+    void hardLinkOutsideBucketKeepsItsData() throws Exception {
+        for (String bucket : List.of("kept", "deleted", "replaced")) {
+            EntryPath inside = path("/buckets/" + bucket + "/d/f");
+            Entry linked = Entry.newBuilder()
+                    .addChunks(FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1))
+                    .setHardLinkId(ByteString.copyFromUtf8("0123456789abcde" + bucket.charAt(0) + "\1"))
+                    .setHardLinkCounter(2)
+                    .build();
+            namespace.create(inside, linked, WriteOptions.DEFAULT);
+            namespace.create(path("/outside/" + bucket), linked, WriteOptions.DEFAULT);
+            if (bucket.equals("deleted")) namespace.delete(inside, DeleteOptions.DEFAULT);
+            if (bucket.equals("replaced")) namespace.create(inside, Entry.getDefaultInstance(), WriteOptions.DEFAULT);
+            namespace.delete(path("/buckets/" + bucket), DeleteOptions.DEFAULT.recursively());
+        }
+        List<DataDeletion> deleted = new ArrayList<>();
+        store.read(Journal.DELETIONS, 0, record -> deleted.add(parse(record)));
+        assertThat(deleted).extracting(DataDeletion::getCollection).containsOnly("");
+        assertThat(deleted).extracting(DataDeletion::getChunksCount).containsOnly(0);
+    }
+
     /** Copies no data, but records the requested TTL of each copy. */
     private static final class FakeStoredData implements StoredData {
         final Map<String, Long> files = new HashMap<>();
