@@ -73,17 +73,28 @@ public final class RangeResponses {
         }
     }
 
+    /**
+     * Responds with the one range that a GET without {@code If-Range} has requested; see {@link ByteRanges#single}.
+     *
+     * @param part the bytes of the range; this method takes ownership
+     */
+    public static Response partial(BodyRange range, long total, ByteBuf part, Consumer<Response> headers) {
+        Response response = one(range, total, headers).body(part);
+        sniff(response, part);
+        return response;
+    }
+
     /** Builds the response for the requested ranges. The caller retains ownership of the data. */
     private Response ranged(Requested requested, ByteBuf data, ByteBufAllocator buffers, Consumer<Response> headers) {
         int total = data.readableBytes();
         return switch (requested) {
             case Requested.Whole _ -> fullResponse(data.retain(), headers);
-            case Requested.Single(var range) -> {
-                Response response = one(range, total, headers);
-                ByteBuf part = data.retainedSlice(data.readerIndex() + (int) range.start(), (int) range.length());
-                sniff(response, part);
-                yield response.body(part);
-            }
+            case Requested.Single(var range) ->
+                partial(
+                        range,
+                        total,
+                        data.retainedSlice(data.readerIndex() + (int) range.start(), (int) range.length()),
+                        headers);
             case Requested.Multiple(var ranges) -> {
                 Response response = withHeaders(PARTIAL, headers);
                 MultipartRanges parts = multipart(response, ranges, total);

@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -49,14 +50,19 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * a volume server; the leader makes its calls through a {@link CallRelay}, which counts them.
  *
  * <p>The cases are ordered in passes, each of which has every step once. {@code -Dkelp.rounds=1000} runs them all, and
- * {@code -Dkelp.round} is the number of the first.
+ * {@code -Dkelp.round} is the number of the first. {@code -Dkelp.steps} takes the counts that an earlier run has printed,
+ * to continue its order.
  */
 @Tag("heavy")
 @ExtendWith(TestDirectories.class)
 class KilledConversionsIT {
     private static final int CASES = 4;
-    private static final int FILES = 12;
-    private static final int FILE_BYTES = 1_000_000;
+    private static final int SMALL_FILES = 3;
+    private static final int SMALL_BYTES = 10_000;
+
+    /** Each of the two large files nearly fills a row of 2+1 shards, which then take less space than two replicas. */
+    private static final int LARGE_BYTES = 2_000_000;
+
     private static final int MAX_KILL_DELAY_MILLIS = 40;
 
     /** Only the master resolves the volume servers' host name to this address. */
@@ -94,6 +100,7 @@ class KilledConversionsIT {
     private final List<VolumeCluster.Server> servers = new ArrayList<>();
     private final List<CallRelay> relays = new ArrayList<>();
     private final Map<FileId, byte[]> live = new LinkedHashMap<>();
+    private final List<FileId> large = new ArrayList<>();
     private final List<FileId> deleted = new ArrayList<>();
     private VolumeCluster cluster;
     private String collection;
@@ -112,10 +119,16 @@ class KilledConversionsIT {
         Seed seed = Seed.announced("KilledConversionsIT");
         start(directory);
         Map<Conversion, Integer> steps = new EnumMap<>(Conversion.class);
-        for (Conversion conversion : Conversion.values())
+        String[] given = System.getProperty("kelp.steps", "").split(",");
+        for (Conversion conversion : Conversion.values()) {
             steps.put(
                     conversion,
-                    run(new Case(conversion, 0, Kill.LEADER_AFTER, 0)).steps.get());
+                    given.length > 1
+                            ? Integer.parseInt(given[conversion.ordinal()])
+                            : run(new Case(conversion, 0, Kill.LEADER_AFTER, 0))
+                                    .steps
+                                    .get());
+        }
         assertThat(steps).allSatisfy((_, count) -> assertThat(count).isGreaterThan(2));
         List<Case> cases = cases(steps, new Random(seed.value()));
         System.out.println(cases.size() + " cases; steps: " + steps);
@@ -175,7 +188,7 @@ class KilledConversionsIT {
     }
 
     private void startMaster() throws InterruptedException {
-        cluster.startMaster("-encodeQuietFor=1s", "-encodeMinSizeMB=1", "-repairAfter=2s", "-rebalanceMinMB=4");
+        cluster.startMaster("-encodeQuietFor=1s", "-encodeMinSizeMB=1", "-repairAfter=2s", "-rebalanceMinMB=1");
     }
 
     private boolean intercept(VolumeCluster.Server server, String method, Runnable call) {
@@ -211,6 +224,7 @@ class KilledConversionsIT {
     private Trap run(Case chosen) throws Exception {
         collection = "c" + collections++;
         live.clear();
+        large.clear();
         deleted.clear();
         Callable<Boolean> isDone = prepare(chosen.conversion);
         Trap current = new Trap(chosen, new AtomicInteger(), new CompletableFuture<>());
@@ -232,9 +246,10 @@ class KilledConversionsIT {
             Await.until("the conversion is completed", Await.MAX_TIMEOUT, isDone);
         }
         assertAsStored("in the end");
-        for (FileId id : live.keySet())
-            Await.until(id + " can be deleted", Await.MAX_TIMEOUT, () -> delete(servers.getFirst(), id));
         pause(true);
+        for (FileId id : large)
+            if (live.containsKey(id))
+                Await.until(id + " can be deleted", Await.MAX_TIMEOUT, () -> delete(servers.getFirst(), id));
         Await.until("the collection is deleted", Await.MAX_TIMEOUT, () -> {
             http.send(http.request(cluster.master() + "/col/delete?collection=" + collection)
                     .POST(BodyPublishers.noBody()));
@@ -247,48 +262,55 @@ class KilledConversionsIT {
     private Callable<Boolean> prepare(Conversion conversion) throws Exception {
         pause(true);
         if (conversion == Conversion.MOVE) {
-            store("&replication=000&writableVolumeCount=2&dataNode="
-                    + servers.getFirst().address());
+            store(
+                    "&replication=000&writableVolumeCount=2&dataNode="
+                            + servers.getFirst().address(),
+                    2);
             int volumes = files("dat").size();
             return () -> files("dat").size() == volumes
                     && files("dat").stream().map(File::getParent).distinct().count() > 1;
         }
-        store("&replication=001&writableVolumeCount=1");
-        if (conversion == Conversion.ENCODE) return () -> isEncoded(FILES);
+        store("&replication=001&writableVolumeCount=1", 1);
+        if (conversion == Conversion.ENCODE) return () -> isEncoded(2);
         pause(false);
-        Await.until("the volume is encoded", Await.MAX_TIMEOUT, () -> isEncoded(FILES));
+        Await.until("the volume is encoded", Await.MAX_TIMEOUT, () -> isEncoded(2));
         pause(true);
         if (conversion == Conversion.REBUILD) {
             loseShard();
-            return () -> isEncoded(FILES);
+            return () -> isEncoded(2);
         }
-        for (FileId id : List.copyOf(live.keySet()).subList(0, 5)) {
-            Await.until(id + " is deleted", Await.MAX_TIMEOUT, () -> delete(servers.getFirst(), id));
-            live.remove(id);
-            deleted.add(id);
-        }
-        return () -> isEncoded(FILES - 5);
+        FileId garbage = large.getFirst();
+        Await.until(garbage + " is deleted", Await.MAX_TIMEOUT, () -> delete(servers.getFirst(), garbage));
+        live.remove(garbage);
+        deleted.add(garbage);
+        return () -> isEncoded(1);
     }
 
-    private void store(String placement) throws Exception {
-        for (int i = 0; i < FILES; i++) {
-            byte[] content = new Seed(collections * FILES + i).bytes(FILE_BYTES);
-            FileId id = Await.value("a file is stored", Await.MAX_TIMEOUT, () -> {
-                HttpFiles.Assignment assigned = http.tryAssign(
-                                cluster.master(), "?collection=" + collection + placement)
-                        .orElseThrow();
-                FullResponse stored =
-                        http.post(assigned.url() + "/" + assigned.id(), "application/octet-stream", content);
-                return Optional.of(assigned.id()).filter(_ -> stored.status() == 201);
-            });
-            live.put(id, content);
-        }
+    /** Stores the small files, and the large ones in one volume or in two. */
+    private void store(String placement, int volumes) throws Exception {
+        for (int i = 0; i < SMALL_FILES; i++) store(placement, SMALL_BYTES, _ -> true);
+        FileId first = store(placement, LARGE_BYTES, _ -> true);
+        large.add(first);
+        large.add(store(placement, LARGE_BYTES, id -> id.volume().equals(first.volume()) == (volumes == 1)));
     }
 
-    /** Returns whether the volume has only its 2+1 shards, one on each server, with space for no more than these files. */
-    private boolean isEncoded(int count) throws Exception {
+    private FileId store(String placement, int bytes, Predicate<FileId> isWanted) throws Exception {
+        byte[] content = new Seed(collections).derive(live.size()).bytes(bytes);
+        FileId id = Await.value("a file is stored", Await.MAX_TIMEOUT, () -> {
+            HttpFiles.Assignment assigned = http.tryAssign(cluster.master(), "?collection=" + collection + placement)
+                    .orElseThrow();
+            if (!isWanted.test(assigned.id())) return Optional.empty();
+            FullResponse stored = http.post(assigned.url() + "/" + assigned.id(), "application/octet-stream", content);
+            return Optional.of(assigned.id()).filter(_ -> stored.status() == 201);
+        });
+        live.put(id, content);
+        return id;
+    }
+
+    /** Returns whether the volume has only its 2+1 shards, one on each server, with this many rows at most. */
+    private boolean isEncoded(int rows) throws Exception {
         List<File> shards = files("ec[0-9]+");
-        long maxBytes = Math.ceilDiv(count, 2) << 20;
+        long maxBytes = (long) rows << 20;
         return files("dat").isEmpty()
                 && shards.size() == 3
                 && shards.stream().map(File::getName).distinct().count() == 3

@@ -30,6 +30,7 @@ import java.util.function.Consumer;
  */
 final class PeerConnector {
     private static final int CONNECT_MILLIS = 5_000;
+    private static final int MAX_PIECE_BYTES = 64 << 10;
     private static final int MAX_HEAD_BYTES = 128 << 10;
     private static final int MAX_LINE_BYTES = 8 << 10;
     private static final int MAX_PORT = 65_535;
@@ -136,7 +137,8 @@ final class PeerConnector {
                         channel.pipeline()
                                 .addLast(new HttpResponseDecoder(new HttpDecoderConfig()
                                         .setMaxInitialLineLength(MAX_LINE_BYTES)
-                                        .setMaxHeaderSize(MAX_HEAD_BYTES)));
+                                        .setMaxHeaderSize(MAX_HEAD_BYTES)
+                                        .setMaxChunkSize(MAX_PIECE_BYTES)));
                     }
                 });
     }

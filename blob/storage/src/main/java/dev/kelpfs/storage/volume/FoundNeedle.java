@@ -55,6 +55,11 @@ public final class FoundNeedle implements AutoCloseable {
         return new Location(file.identity(), offset);
     }
 
+    /** Returns the same record in another view of its file. The result is closed separately. */
+    public FoundNeedle in(RecordFile view) {
+        return new FoundNeedle(device, view, keyBits, IndexEntry.of(offset, bodyBytes));
+    }
+
     /** Returns the total length of the record. */
     public long recordBytes() {
         return file.version().recordBytes(bodyBytes);
@@ -225,6 +230,15 @@ public final class FoundNeedle implements AutoCloseable {
             RecordReader.readFully(file.data(), file.path(), target, dataAt() + dataOffset, offset);
             return target;
         });
+    }
+
+    /** Like {@link #readData}, but returns false instead of blocking. Requires a direct buffer. */
+    boolean readDataNow(ByteBuffer target, long dataOffset) throws IOException {
+        long start = dataAt() + dataOffset - target.position();
+        while (target.hasRemaining()) {
+            if (file.data().readNow(target, start + target.position()) <= 0) return false;
+        }
+        return true;
     }
 
     CorruptRecordException corruption(String problem) {

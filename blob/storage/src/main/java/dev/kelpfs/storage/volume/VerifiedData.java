@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads any range of a record's data, and returns only bytes that have been verified. Valid until its {@link
- * FoundNeedle} is closed. Methods may block. Not thread-safe until {@link #isVerified}.
+ * FoundNeedle} is closed. Methods may block unless noted. Not thread-safe until {@link #isVerified}.
  *
  * <p>A record has a single checksum for all its data. The first read therefore scans the whole record and computes a
  * CRC-32C for each block of {@value #BLOCK_BYTES} bytes. These are used and cached only if the record's checksum matches
@@ -118,6 +118,17 @@ public final class VerifiedData {
             readBlocks(blocks, start);
             target.put(blocks.slice((int) (from - start), bytes));
         }
+    }
+
+    /**
+     * Reads whole blocks without blocking.
+     *
+     * @param blocks a direct buffer at position 0, which is filled to its limit
+     * @return false if the caller must use {@link #read}: the record is not verified, or the blocks are not in memory or
+     *     are corrupt
+     */
+    public boolean readBlocksNow(ByteBuffer blocks, long start) throws IOException {
+        return verified && needle.readDataNow(blocks, start) && matches(blocks.flip(), start);
     }
 
     private void readBlocks(ByteBuffer blocks, long start) throws IOException {

@@ -9,8 +9,10 @@ import dev.kelpfs.storage.ec.StripeLayout;
 import dev.kelpfs.storage.ec.StripedRecords;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.needle.CorruptRecordException;
+import dev.kelpfs.storage.volume.BlockChecksumCache;
 import dev.kelpfs.storage.volume.DeviceWatch;
 import dev.kelpfs.storage.volume.FoundNeedle;
+import dev.kelpfs.storage.volume.VerifiedData;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -74,6 +76,21 @@ public final class ErasureCodedVolume {
         try {
             long entry = volume.findNow(key.bits());
             return entry == EcVolume.WOULD_BLOCK ? Optional.empty() : lookup(key, entry);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Opens a large record that {@link #findNow} has returned, for {@link VerifiedData#readBlocksNow} only. Never blocks.
+     *
+     * @return empty unless the record has been read and verified recently
+     */
+    public Optional<VerifiedData> verifiedNow(FoundNeedle needle, BlockChecksumCache checksums) {
+        try {
+            return Optional.of(needle.in(new StripedRecords(volume, reads.cachedMetadata(volume)))
+                            .data(checksums))
+                    .filter(VerifiedData::isVerified);
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -90,6 +90,15 @@ final class ShardReads {
         };
     }
 
+    /** Returns a source that has only the metadata which {@link #source} has cached, and so never blocks. */
+    ShardSource cachedMetadata(EcVolume volume) {
+        return (shard, offset, target) -> {
+            byte[] bytes = metadata.getIfPresent(shardRange(volume, shard, offset, target.remaining()));
+            if (bytes == null) throw new IOException("the metadata is not cached");
+            target.put(bytes);
+        };
+    }
+
     private void read(EcVolume volume, long keyBits, ShardRange range, ByteBuffer target) throws IOException {
         int start = target.position();
         try {

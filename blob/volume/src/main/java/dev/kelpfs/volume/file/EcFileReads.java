@@ -6,12 +6,15 @@ import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleRecord;
+import dev.kelpfs.storage.volume.BlockChecksumCache;
 import dev.kelpfs.storage.volume.FoundNeedle;
+import dev.kelpfs.storage.volume.VerifiedData;
 import dev.kelpfs.volume.ec.DeletedElsewhereException;
 import dev.kelpfs.volume.ec.ErasureCodedVolume;
 import dev.kelpfs.volume.file.NeedleReads.ReadRequest;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
 import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -19,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles GET and HEAD for files in erasure-coded volumes. A small record within one local shard is served from the
+ * Handles GET and HEAD for files in erasure-coded volumes. A small record, or a short range of a verified one, is served from the
  * event loop if it is in the page cache. A short read from another server's shard is forwarded to that server ({@link HolderReads}).
  * Everything else runs on a virtual thread, which can also read from other servers. Corrupt records are reconstructed from other shards. Safe to share between event loops.
  */
@@ -31,6 +34,7 @@ final class EcFileReads {
     private final InFlightLimiter limiter;
     private final RecordContents contents;
     private final HolderReads holders;
+    private final BlockChecksumCache checksums;
     private final VolumeMetrics metrics;
 
     EcFileReads(FileServices services, FileResponses responses, RemoteReads remoteReads, InFlightLimiter limiter) {
@@ -38,6 +42,7 @@ final class EcFileReads {
         this.remoteReads = remoteReads;
         this.limiter = limiter;
         this.contents = new RecordContents(services);
+        this.checksums = services.volumes().checksums();
         this.holders = new HolderReads(services);
         this.metrics = services.metrics();
     }
@@ -63,7 +68,9 @@ final class EcFileReads {
         ByteBuf record = null;
         try {
 
-            if (needle.isEmpty() || needle.recordBytes() > NeedleReads.MAX_BUFFERED_RECORD_BYTES) return false;
+            if (needle.isEmpty()) return false;
+            if (needle.recordBytes() > NeedleReads.MAX_BUFFERED_RECORD_BYTES)
+                return readRangeNow(exchange, readRequest, volume, needle);
             int bytes = (int) needle.recordBytes();
             record = exchange.allocator().directBuffer(bytes, bytes);
             ByteBuffer target = record.nioBuffer(0, bytes);
@@ -81,6 +88,19 @@ final class EcFileReads {
         } finally {
             if (record != null) record.release();
         }
+    }
+
+    private boolean readRangeNow(
+            Exchange exchange, ReadRequest readRequest, ErasureCodedVolume volume, FoundNeedle needle)
+            throws IOException {
+        if (!exchange.request().headers().contains(HttpHeaderNames.RANGE) || exchange.shouldStreamResponse())
+            return false;
+        Optional<VerifiedData> data = volume.verifiedNow(needle, checksums);
+        Optional<Response> reply = data.isEmpty()
+                ? Optional.empty()
+                : responses.rangeNow(exchange, readRequest, data.get(), HolderReads.MAX_BYTES);
+        reply.ifPresent(response -> exchange.respond(HolderReads.withEncoding(exchange.request(), volume, response)));
+        return reply.isPresent();
     }
 
     private Response read(Request request, ReadRequest readRequest, ErasureCodedVolume volume)

@@ -1,5 +1,7 @@
 package dev.kelpfs.volume.file;
 
+import dev.kelpfs.content.ByteRanges;
+import dev.kelpfs.content.ByteRanges.BodyRange;
 import dev.kelpfs.content.ContentSource;
 import dev.kelpfs.content.Preconditions;
 import dev.kelpfs.content.RangeResponses;
@@ -18,12 +20,14 @@ import dev.kelpfs.image.ImageFormat;
 import dev.kelpfs.image.ImageResponses;
 import dev.kelpfs.image.ResizeRequest;
 import dev.kelpfs.storage.needle.NeedleMetadata;
+import dev.kelpfs.storage.volume.VerifiedData;
 import dev.kelpfs.volume.file.ChunkedFiles.OpenManifest;
 import dev.kelpfs.volume.file.NeedleReads.ReadRequest;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.util.AsciiString;
 import java.io.IOException;
@@ -102,6 +106,41 @@ final class FileResponses {
                     response -> describe(response, readRequest, record, gzipped)));
         } finally {
             if (!isKept) data.release();
+        }
+    }
+
+    /**
+     * Responds with one short range of a large record, if that needs no blocking and no transformation.
+     *
+     * @param maxBytes the longest range to buffer
+     * @return empty if the caller must use {@link #respond} instead
+     */
+    Optional<Response> rangeNow(Exchange exchange, ReadRequest readRequest, VerifiedData data, int maxBytes)
+            throws IOException {
+        Request request = exchange.request();
+        NeedleMetadata record =
+                NeedleContent.asExpected(data.metadata(), readRequest.query().expected());
+        String header = request.headers().get(HttpHeaderNames.RANGE, "");
+        BodyRange range = ByteRanges.single(header, record.dataBytes()).orElse(null);
+        if (range == null
+                || range.length() > maxBytes
+                || !HttpMethod.GET.equals(request.method())
+                || request.headers().contains(HttpHeaderNames.IF_RANGE)
+                || record.isCompressed()
+                || record.isManifest()
+                || imageFormat(readRequest, record.name()).isPresent()) return Optional.empty();
+        Optional<Response> other = bodilessResponse(request, readRequest, record);
+        if (other.isPresent()) return other;
+        long start = VerifiedData.blockStart(range.start());
+        int bytes = (int) (data.blockEnd(range.start() + range.length()) - start);
+        ByteBuf blocks = exchange.allocator().directBuffer(bytes, bytes);
+        try {
+            if (!data.readBlocksNow(blocks.nioBuffer(0, bytes).slice(), start)) return Optional.empty();
+            ByteBuf part = blocks.retainedSlice((int) (range.start() - start), (int) range.length());
+            return Optional.of(RangeResponses.partial(
+                    range, record.dataBytes(), part, response -> describe(response, readRequest, record, false)));
+        } finally {
+            blocks.release();
         }
     }
 

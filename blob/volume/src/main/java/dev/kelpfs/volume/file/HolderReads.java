@@ -28,13 +28,13 @@ import java.util.Optional;
  */
 final class HolderReads {
     /** Longer reads are likely to span several shards, and their responses are too large to buffer. */
-    private static final int MAX_BYTES = 256 << 10;
+    static final int MAX_BYTES = 256 << 10;
 
     /** Requests this header in a forwarded read, and names the encoder run of the holder's shards in the response. */
     private static final String ENCODING = "Kelp-Encoding";
 
     private static final Duration TIMEOUT = Duration.ofMillis(500);
-    private static final Duration SKIP_DURATION = Duration.ofSeconds(30);
+    private static final Duration SKIP_DURATION = Duration.ofSeconds(5);
     private static final int MAX_SKIPPED = 1000;
 
     private final PeerClient peers;
