@@ -51,7 +51,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>The cases are ordered in passes, each of which has every step once. {@code -Dkelp.rounds=1000} runs them all, and
  * {@code -Dkelp.round} is the number of the first. {@code -Dkelp.steps} takes the counts that an earlier run has printed,
- * to continue its order.
+ * to continue its order, such as {@code 22,36,13,4}; a count of 0 skips that conversion.
  */
 @Tag("heavy")
 @ExtendWith(TestDirectories.class)
@@ -129,7 +129,8 @@ class KilledConversionsIT {
                                     .steps
                                     .get());
         }
-        assertThat(steps).allSatisfy((_, count) -> assertThat(count).isGreaterThan(2));
+        if (given.length == 1)
+            assertThat(steps).allSatisfy((_, count) -> assertThat(count).isGreaterThan(2));
         List<Case> cases = cases(steps, new Random(seed.value()));
         System.out.println(cases.size() + " cases; steps: " + steps);
 
