@@ -267,9 +267,7 @@ class KilledConversionsIT {
                     "&replication=000&writableVolumeCount=2&dataNode="
                             + servers.getFirst().address(),
                     2);
-            int volumes = files("dat").size();
-            return () -> files("dat").size() == volumes
-                    && files("dat").stream().map(File::getParent).distinct().count() > 1;
+            return this::areLargeFilesApart;
         }
         store("&replication=001&writableVolumeCount=1", 1);
         if (conversion == Conversion.ENCODE) return () -> isEncoded(2);
@@ -318,6 +316,15 @@ class KilledConversionsIT {
                 && shards.stream().map(File::getParent).distinct().count() == 3
                 && shards.stream().allMatch(shard -> shard.length() <= maxBytes)
                 && cluster.locations(live.keySet().iterator().next().volume()).size() == 3;
+    }
+
+    /** Returns whether the volumes of the two large files each have one replica, on different servers. */
+    private boolean areLargeFilesApart() {
+        List<File> replicas = files("dat").stream()
+                .filter(file -> large.stream().anyMatch(id -> file.getName().endsWith("_" + id.volume() + ".dat")))
+                .toList();
+        return replicas.size() == 2
+                && !replicas.getFirst().getParent().equals(replicas.getLast().getParent());
     }
 
     private void loseShard() {
