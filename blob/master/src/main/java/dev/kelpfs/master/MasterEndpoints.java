@@ -98,7 +98,13 @@ final class MasterEndpoints {
         this.standby = new StandbyTopology(log, topologySettings(shared.config()), shared.ticker());
         this.pings = new EarlyPings(log, new VolumeServerCalls(shared.channels()), shared.ticker(), shared.threads());
         this.lifecycle = new LeaderLifecycle(
-                log, () -> LeaderTerm.begin(shared, masters.inherit(), standby, pings, address()), shared.ticker());
+                log,
+                () -> {
+                    LeaderTerm term = LeaderTerm.begin(shared, masters.inherit(), standby, pings, address());
+                    shared.metrics().becameLeader(address().toString());
+                    return term;
+                },
+                shared.ticker());
         RegistryLookup registry = new RegistryLookup(log);
         FollowerService service = new FollowerService(
                 new GrpcResponses(

@@ -362,8 +362,8 @@ public final class Namespace implements EntryTree, AutoCloseable {
         return event;
     }
 
-    /** Loads all of a directory that is about to leave the path from which it would be loaded. */
-    private void loadTree(EntryPath top) throws IOException {
+    /** Loads everything below a path that is {@linkplain #loadWith loaded on demand}. Call it before moving the entries, outside a transaction. */
+    public void loadTree(EntryPath top) throws IOException {
         Deque<EntryPath> pending = new ArrayDeque<>(List.of(top));
         while (!pending.isEmpty() && transactions.load(pending.peek())) {
             EntryPath directory = pending.pop();

@@ -33,6 +33,7 @@ public final class MasterMetrics {
 
     private final MetricFactory metrics;
     private final PlainCounter heartbeats;
+    private final PlainCounter leaderChanges;
     private final CounterDataPoint created;
     private final CounterDataPoint failedCreations;
     private final LongAdder slowClients;
@@ -44,6 +45,8 @@ public final class MasterMetrics {
     public MasterMetrics(PrometheusRegistry registry, Instant start) {
         metrics = new MetricFactory(registry, PREFIX);
         heartbeats = metrics.plainCounter("received_heartbeats", "heartbeats received, by type");
+        leaderChanges = metrics.plainCounter(
+                "leader_changes", "times that this master became the leader; sum it over all masters");
         Counter creations = metrics.counter("volume_creation_total", "volume creations by result", "result");
         created = creations.labelValues("success");
         failedCreations = creations.labelValues("failure");
@@ -179,6 +182,10 @@ public final class MasterMetrics {
 
     public void heartbeat(String kind) {
         heartbeats.series(Labels.of("type", kind)).increment();
+    }
+
+    public void becameLeader(String address) {
+        leaderChanges.increment("type", address);
     }
 
     public void volumeCreated() {

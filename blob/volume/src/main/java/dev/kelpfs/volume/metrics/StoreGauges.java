@@ -1,5 +1,6 @@
 package dev.kelpfs.volume.metrics;
 
+import dev.kelpfs.core.DiskFault;
 import dev.kelpfs.storage.DirectoryReport;
 import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.StoreReport;
@@ -57,6 +58,22 @@ public final class StoreGauges {
                                         1,
                                         directory.path().toString(),
                                         fault.kind().label()))),
+                "name",
+                "type");
+        metrics.gauge(
+                "disk_error_status",
+                "1 if writes to a data directory fail, otherwise 0",
+                out -> store.report()
+                        .directories()
+                        .forEach(directory -> out.call(
+                                directory
+                                                .fault()
+                                                .filter(fault -> fault.kind() == DiskFault.Kind.FAILED)
+                                                .isPresent()
+                                        ? 1
+                                        : 0,
+                                directory.path().toString(),
+                                "error")),
                 "name",
                 "type");
         metrics.gauge(

@@ -66,6 +66,7 @@ final class VersionedMove {
     Entry run() throws NamespaceException, IOException {
         if (to.isBelow(from))
             throw new NamespaceException(Reason.INVALID, "cannot move " + from + " into itself (" + to + ")");
+        files.stored().loadTree(from);
         Progress progress = files.run(List.of(from, to), changes -> new Batch(changes, from).moveAll());
         if (progress.next.isEmpty()) return progress.source;
         if (BucketChanges.isHurried(options.origin())) throw NamespaceException.slow();

@@ -116,7 +116,11 @@ public final class ChangeFollower extends Follower {
         while (true) {
             try {
                 long start = offsets.firstCopyNanos("source", source);
-                ScopeWalk.visit(source, options.scope(), (entry, bytes) -> applier.copy(entry, start, bytes));
+                ScopeWalk.visit(
+                        source,
+                        options.scope(),
+                        target::wantsChildren,
+                        (entry, bytes) -> applier.copy(entry, start, bytes));
                 applier.awaitAll();
                 applier.passed(start);
                 if (save()) offsets.endFirstCopy();

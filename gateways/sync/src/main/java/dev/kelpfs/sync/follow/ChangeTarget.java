@@ -1,12 +1,18 @@
 package dev.kelpfs.sync.follow;
 
 import dev.kelpfs.sync.follow.Change.Located;
+import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 
 /** A destination for changes. Thread-safe; calls may block. */
 public interface ChangeTarget {
     /** Returns whether a change in the source's log is relevant to this target. Other changes are skipped. */
     default boolean wants(Change change) {
+        return true;
+    }
+
+    /** Returns whether the initial copy should list a directory. */
+    default boolean wantsChildren(Entry directory) {
         return true;
     }
 

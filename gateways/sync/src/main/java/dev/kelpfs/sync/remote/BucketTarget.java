@@ -52,6 +52,11 @@ final class BucketTarget implements ChangeTarget {
     }
 
     @Override
+    public boolean wantsChildren(Entry directory) {
+        return files.wantsChildren(directory);
+    }
+
+    @Override
     public void apply(Change change) throws IOException {
         boolean isBucketChange = change.isDirectory() && change.paths().stream().anyMatch(this::isBucket);
         if (isBucketChange) applyToBucket(change);

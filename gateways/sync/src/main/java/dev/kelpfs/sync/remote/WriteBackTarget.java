@@ -5,6 +5,7 @@ import dev.kelpfs.core.ByteRate;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.remote.ListingStamp;
 import dev.kelpfs.remote.RemoteMounts.Location;
 import dev.kelpfs.remote.RemoteObject;
 import dev.kelpfs.remote.RemoteStorage;
@@ -52,6 +53,12 @@ final class WriteBackTarget implements ChangeTarget {
     public boolean isOutage(IOException failure) {
         return RemoteStorages.isOutage(failure)
                 || (failure instanceof FilerException filerFailure && filerFailure.isUnanswered());
+    }
+
+    /** A directory of a lazy mount has no local changes until it is loaded, and listing it would load it. */
+    @Override
+    public boolean wantsChildren(Entry directory) {
+        return !ListingStamp.isPending(directory);
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.remote.ListingStamp;
+import dev.kelpfs.remote.MetadataRule;
 import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.sync.remote.WriteBack;
 import dev.kelpfs.testkit.Await;
@@ -130,7 +131,25 @@ class MountedBucketIT {
                         FilerException.class, e -> assertThat(e.reason()).isEqualTo(FilerException.Reason.NOT_EMPTY));
         filer.rename("/lazy/moved", "/album/lazy");
         assertThat(content(filer, "/album/lazy/deep/file")).isEqualTo("moved/deep/file");
-        assertThat(filer.find("/lazy/unused").filter(ListingStamp::isPending)).isPresent();
+        store(filer, "/lazy/written", "written");
+        try (Follower writing = WriteBack.start(
+                filer,
+                "/lazy",
+                0,
+                Optional.empty(),
+                InstantSource.system(),
+                Ticker.system(),
+                new SplittableRandom(2))) {
+            Await.until(
+                    "the last file is written back, " + writing.status(),
+                    Await.MAX_TIMEOUT,
+                    () -> storage.has("lazy/written", bytes("written"))
+                            && MetadataRule.isUnchanged(
+                                    filer.find("/lazy/written").orElseThrow()));
+        }
+        assertThat(filer.find("/lazy/unused").filter(ListingStamp::isPending))
+                .as("nothing has loaded it")
+                .isPresent();
         runOk(cluster, "remote.unmount -dir=/lazy");
         assertThat(filer.list("/lazy").toList()).isEmpty();
     }
