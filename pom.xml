@@ -61,6 +61,7 @@
     <module>tools/admin</module>
     <module>tools/shell</module>
     <module>tools/console</module>
+    <module>tools/migrate</module>
     <module>tools/cli</module>
     <module>sdk/cluster</module>
     <module>sdk/embedded</module>
@@ -162,6 +163,7 @@
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${aws.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>iam</artifactId><version>${aws.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><version>${aws.version}</version></dependency>
+      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-aws</artifactId><version>${aws.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><version>${aws.version}</version></dependency>
       <dependency><groupId>com.azure</groupId><artifactId>azure-storage-blob</artifactId><version>${azure-blob.version}</version></dependency>
       <dependency><groupId>com.azure</groupId><artifactId>azure-core-http-jdk-httpclient</artifactId><version>${azure-http.version}</version></dependency>
@@ -268,6 +270,7 @@
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-shell</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-console</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-migrate</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-embedded</artifactId><version>${project.version}</version></dependency>

@@ -48,6 +48,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-admin</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-shell</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-console</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-migrate</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-testkit</artifactId><scope>test</scope></dependency>

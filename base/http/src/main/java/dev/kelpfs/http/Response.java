@@ -30,7 +30,7 @@ public final class Response {
     private static final int FIRST_STATUS = 200;
     private static final int LAST_STATUS = 999;
 
-    private final int status;
+    private int status;
     private final HeaderFields headers = new HeaderFields();
     private ResponseBody body = ResponseBody.Empty.INSTANCE;
     private long headLength = UNSET;
@@ -73,6 +73,12 @@ public final class Response {
 
     public int status() {
         return status;
+    }
+
+    /** Changes the status, for content that is served in place of an error. */
+    public Response status(int changed) {
+        status = of(changed).status;
+        return this;
     }
 
     /**

@@ -182,4 +182,14 @@ public record Identity(
     public boolean isAdministrator() {
         return principal.limits().isEmpty() && isAllowed(ActionKind.ADMIN, "", "");
     }
+
+    /**
+     * Returns whether the identity may import versions and identities from another store. Administrators may, as may users
+     * with a policy for {@code admin:Import}, which {@code s3:*} and {@code iam:*} do not include.
+     */
+    public boolean mayImport() {
+        Decision decision = decide(new PolicyRequest(List.of(), "admin:Import", "*", key -> List.of()));
+        return !account.isSeparate()
+                && (decision == Decision.ALLOW || (decision == Decision.NONE && isAdministrator()));
+    }
 }

@@ -77,6 +77,13 @@ public final class S3Config extends ServerConfig<S3Config> {
                     "domains for virtual-hosted-style requests, such as s3.example.com for pictures.s3.example.com"),
             parsedBy(BucketHosts::of));
 
+    public static final Setting<BucketHosts> WEBSITE_HOSTS = TABLE.flag(
+            Flag.text(
+                    "websiteDomain",
+                    "web.localhost",
+                    "domains for static websites, such as web.example.com for blog.web.example.com"),
+            parsedBy(BucketHosts::of));
+
     /** The host name that clients use in signatures; empty if unset. */
     public static final Setting<String> SIGNED_HOST = TABLE.flag(
             Flag.text(

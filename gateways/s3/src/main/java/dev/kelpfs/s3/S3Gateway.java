@@ -15,6 +15,7 @@ import dev.kelpfs.s3.event.EventType;
 import dev.kelpfs.s3.limit.RequestLimits;
 import dev.kelpfs.s3.monitoring.Monitor;
 import dev.kelpfs.s3.monitoring.RequestContext;
+import dev.kelpfs.s3.object.ImportHeaders;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.operation.EarlyResponse;
 import dev.kelpfs.s3.operation.OperationTable;
@@ -34,8 +35,10 @@ import dev.kelpfs.s3.setting.BucketConfiguration;
 import dev.kelpfs.s3.setting.CorsHandlers;
 import dev.kelpfs.s3.signature.Authenticator;
 import dev.kelpfs.s3.signature.Authenticator.Sender;
+import dev.kelpfs.s3.signature.Payload;
 import dev.kelpfs.s3.signature.PresignedHeaders;
 import dev.kelpfs.serving.AccessControl;
+import dev.kelpfs.s3.website.WebsiteRequests;
 import dev.kelpfs.serving.LocalClients;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.util.AsciiString;
@@ -77,6 +80,7 @@ final class S3Gateway implements BlockingHandler {
             Monitor monitor,
             BucketAutoCreator autoCreator,
             ObjectTree objects,
+            WebsiteRequests websites,
             Optional<IamCalls> iam) {}
 
     /** Hook that can auto-create a missing bucket before an administrator's upload. */
@@ -132,13 +136,17 @@ final class S3Gateway implements BlockingHandler {
     }
 
     private Response handle(Request request, RequestContext exchange, EarlyResponse early) throws Exception {
-        ObjectAddress address = services.hosts.target(request);
+        Optional<String> website = services.websites.bucket(request);
+        ObjectAddress address =
+                website.isPresent() ? new ObjectAddress(website.get(), "") : services.hosts.target(request);
         exchange.target(address);
         if (request.method().equals(HttpMethod.OPTIONS)) return cors.preflight(request, address.bucket());
         Map<String, String> corsHeaders = cors.headers(request, address.bucket());
         early.describe(head -> corsHeaders.forEach(head::header));
         try {
-            Response response = respond(request, address, exchange, early);
+            Response response = website.isPresent()
+                    ? website(request, address, exchange)
+                    : respond(request, address, exchange, early);
             corsHeaders.forEach(response::header);
             return response;
         } catch (S3Exception e) {
@@ -198,14 +206,48 @@ final class S3Gateway implements BlockingHandler {
         S3Call call = new S3Call(
                 request, address, parameters, caller, isAnonymous, permissions, sender.payload(), body, early);
         S3Handler handler = requireNonNull(handlers.get(operation));
+        boolean isImport = ImportHeaders.isImport(call);
+        if (isImport) ImportHeaders.authorize(call, operation);
         Optional<EventOrigin> origin = origin(exchange, operation, caller);
         try {
-            return services.uploads.admit(
+            Response response = services.uploads.admit(
                     request,
                     () -> origin.isPresent() ? origin.get().during(() -> handler.handle(call)) : handler.handle(call));
+            return isImport ? ImportHeaders.acknowledge(response) : response;
         } catch (ObjectException e) {
             throw S3Errors.of(e);
         }
+    }
+
+    /** Responds to a website request. It is anonymous even if it is signed or comes from a local client. */
+    private Response website(Request request, ObjectAddress bucket, RequestContext exchange) throws Exception {
+        S3Operation operation = S3Operation.GET_OBJECT;
+        exchange.operation(operation, Optional.empty());
+        services.limits.enter(request, operation.action(), bucket.bucket());
+        exchange.settings(services.objects.findBucket(bucket.bucket()));
+        Identity caller = identities.get().anonymous().orElse(ANONYMOUS);
+        QueryParameters none = QueryParameters.parse("");
+        RequestDocument body = new RequestDocument(request, Payload.UNSIGNED, operation);
+        Permissions permissions = access.of(request, none, body, caller, true);
+        return services.websites.respond(request, address -> {
+            exchange.target(address);
+            permissions.require(operation, request.headers(), address.bucket(), address.key());
+            try {
+                return requireNonNull(handlers.get(operation))
+                        .handle(new S3Call(
+                                request,
+                                address,
+                                none,
+                                caller,
+                                true,
+                                permissions,
+                                Payload.UNSIGNED,
+                                body,
+                                EarlyResponse.NEVER));
+            } catch (ObjectException e) {
+                throw S3Errors.of(e);
+            }
+        });
     }
 
     /**

@@ -93,6 +93,8 @@ import dev.kelpfs.s3.setting.VersioningHandlers;
 import dev.kelpfs.s3.signature.Authenticator;
 import dev.kelpfs.s3.signature.FormSignatures;
 import dev.kelpfs.s3.signature.SignedTargets;
+import dev.kelpfs.s3.website.WebsiteHandlers;
+import dev.kelpfs.s3.website.WebsiteRequests;
 import dev.kelpfs.serving.CertificateRefresh;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerBuilder;
@@ -272,6 +274,7 @@ public final class S3Server implements AutoCloseable {
         handlers.putAll(versionHandlers(tree, settings, server.environment()));
         handlers.putAll(fixedSettingHandlers(new FixedSettings(settings)));
         handlers.putAll(new EncryptionHandlers(settings, encryption).all());
+        handlers.putAll(new WebsiteHandlers(settings).all());
         NotificationStreams streams =
                 new NotificationStreams(settings, files, server.environment().ticker());
         handlers.put(S3Operation.LISTEN_BUCKET_NOTIFICATION, streams::listen);
@@ -286,6 +289,7 @@ public final class S3Server implements AutoCloseable {
                 monitor,
                 config.get(S3Config.CREATES_BUCKETS) ? buckets::createIfMissing : (bucket, owner) -> {},
                 tree,
+                new WebsiteRequests(config.get(S3Config.WEBSITE_HOSTS), tree, access::isSecure),
                 iamCalls(config, files, identities, authenticator, access, topics, server.environment()));
         server.addComponent(identities
                 .keyUsage()
@@ -452,9 +456,7 @@ public final class S3Server implements AutoCloseable {
     private static Map<S3Operation, S3Handler> fixedSettingHandlers(FixedSettings settings) {
         return Map.ofEntries(
                 entry(S3Operation.GET_BUCKET_ACCELERATE, settings.empty("AccelerateConfiguration")),
-                entry(S3Operation.GET_BUCKET_WEBSITE, settings.missing(S3Error.NO_SUCH_WEBSITE_CONFIGURATION)),
                 entry(S3Operation.GET_BUCKET_REPLICATION, settings.missing(S3Error.NO_REPLICATION_CONFIGURATION)),
-                entry(S3Operation.DELETE_BUCKET_WEBSITE, settings::delete),
                 entry(S3Operation.DELETE_BUCKET_REPLICATION, settings::delete),
                 entry(S3Operation.GET_BUCKET_ANALYTICS, settings.emptyList("ListBucketAnalyticsConfigurationResult")),
                 entry(S3Operation.GET_BUCKET_INVENTORY, settings.emptyList("ListInventoryConfigurationsResult")),

@@ -148,7 +148,7 @@ class RawRequestsIT {
     @Test
     void unsupportedOperationsChangeNothing() throws Exception {
         check(
-                row("501 NotImplemented", "PUT /raw?website", "<WebsiteConfiguration/>"),
+                row("400 InvalidArgument", "PUT /raw?website", "<WebsiteConfiguration/>"),
                 row("501 NotImplemented", "DELETE /raw?analytics", ""),
                 row("501 NotImplemented", "DELETE /raw/k?torrent", ""),
                 row("501 NotImplemented", "POST /raw/k?select&select-type=2", ""),

@@ -195,6 +195,7 @@ class ModuleDependenciesTest {
                             "admin",
                             "repair",
                             "sync")),
+            Map.entry("migrate", Set.of("core", "admin")),
             Map.entry("hadoop", Set.of("core", "wire", "client", "entry", "fs", "chunks", "filerclient")),
             Map.entry(
                     "cli",
@@ -231,6 +232,7 @@ class ModuleDependenciesTest {
                             "sync",
                             "filerstore",
                             "mount",
+                            "migrate",
                             "console")),
             Map.entry(
                     "cluster",

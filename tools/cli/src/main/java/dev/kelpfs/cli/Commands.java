@@ -7,6 +7,7 @@ import dev.kelpfs.cli.client.DownloadCommand;
 import dev.kelpfs.cli.client.FilerCatCommand;
 import dev.kelpfs.cli.client.FilerCopyCommand;
 import dev.kelpfs.cli.client.FilerMetaTailCommand;
+import dev.kelpfs.cli.client.MigrateCommand;
 import dev.kelpfs.cli.client.S3RewrapCommand;
 import dev.kelpfs.cli.client.UploadCommand;
 import dev.kelpfs.cli.client.WhyCommand;
@@ -62,6 +63,7 @@ final class Commands {
                 AdminCommand.COMMAND,
                 WeedShellCommand.COMMAND,
                 WhyCommand.COMMAND,
+                MigrateCommand.COMMAND,
                 FilerSyncCommand.COMMAND,
                 FilerSyncVerifyCommand.COMMAND,
                 FilerBackupCommand.COMMAND,

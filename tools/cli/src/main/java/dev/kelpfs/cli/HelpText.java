@@ -205,6 +205,7 @@ final class HelpText {
         tasks.put(
                 "Replicate and back up",
                 List.of(
+                        "migrate",
                         "filer.sync",
                         "filer.sync.verify",
                         "filer.backup",

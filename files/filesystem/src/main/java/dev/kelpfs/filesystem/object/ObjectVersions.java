@@ -83,15 +83,79 @@ public final class ObjectVersions {
             PlainObjects.delete(changes, location);
             return Optional.empty();
         }
-        Entry marker = PlainObjects.asFile(Entry.newBuilder()
-                .setAttributes(StoredObject.times(now))
-                .putExtended(VersionFolder.DELETE_MARKER, ByteString.copyFromUtf8("true"))
-                .putExtended(StoredObject.OWNER, ByteString.copyFromUtf8(owner))
-                .build());
+        Entry marker = marker(owner, now);
         return Optional.of(
                 versioning == Versioning.ENABLED
                         ? add(changes, bucket, location, marker, now)
                         : putNullMarker(changes, bucket, location, marker, now));
+    }
+
+    /** Returns the entry of a delete marker, without a version ID. */
+    public static Entry marker(String owner, Instant now) {
+        return PlainObjects.asFile(Entry.newBuilder()
+                .setAttributes(StoredObject.times(now))
+                .putExtended(VersionFolder.DELETE_MARKER, ByteString.copyFromUtf8("true"))
+                .putExtended(StoredObject.OWNER, ByteString.copyFromUtf8(owner))
+                .build());
+    }
+
+    /**
+     * Stores a version from another store at its place in the object's history, so it becomes the latest only if no newer
+     * one exists. It gets no default retention. Only an older, unlocked null version is ever replaced.
+     *
+     * @param object an object or a {@link #marker}
+     * @return the version as stored, or empty if a version with that ID exists and cannot be replaced
+     * @throws ObjectException INVALID_ARGUMENT if the bucket has no versioning, but the version requires it
+     */
+    public Optional<StoredObject> insert(
+            Changes changes, Entry bucket, KeyLocation location, Entry object, VersionOrigin origin, Instant now)
+            throws IOException {
+        EntryLookup before = EntryLookup.in(changes, files);
+        Entry.Builder entry = origin.applyTo(location.key(), object).toBuilder();
+        boolean isVersioned = Versioning.of(bucket) != Versioning.OFF;
+        if (isVersioned) entry.putExtended(VersionFolder.VERSION_ID, ByteString.copyFromUtf8(origin.id()));
+        StoredObject version = new StoredObject(location.key(), entry.build());
+        boolean isNull = origin.id().equals(VersionId.NULL);
+        if (!isVersioned && (!isNull || version.isDeleteMarker()))
+            throw ObjectError.INVALID_ARGUMENT.failure(
+                    "version IDs and delete markers require a bucket with versioning");
+        Optional<StoredObject> replaced = find(before, bucket, location, origin.id());
+        if (replaced.isPresent()) {
+            if (!isNull || replaced.get().modified().isAfter(origin.modified())) return Optional.empty();
+            ObjectLock.of(replaced.get().entry()).requireDeletable(now, false);
+        }
+        if (isVersioned) insert(changes, bucket, location, version);
+        else PlainObjects.put(changes, location, version.entry());
+        return Optional.of(version);
+    }
+
+    private void insert(Changes changes, Entry bucket, KeyLocation location, StoredObject version) throws IOException {
+        EntryLookup before = EntryLookup.in(changes, files);
+        Optional<VersionFolder> existing = folder(before, location);
+        Optional<StoredObject> previous =
+                latest(before, location).filter(each -> !each.versionId().equals(version.versionId()));
+        // Equal times are ordered by ID, as in listings.
+        boolean isLatest = previous.isEmpty() || VersionSequence.ORDER.compare(version, previous.get()) < 0;
+        if (isLatest) demote(changes, bucket, location, previous, version.versionNanos());
+        VersionFolder folder = existing.orElseGet(() ->
+                        VersionFolder.create(version.entry().getAttributes()).withNullLatest())
+                .withImports();
+        if (version.isPlain()) {
+            PlainObjects.put(changes, location, version.entry());
+            if (existing.isEmpty()) return;
+            changes.delete(location.versions().child(VersionFolder.NULL_MARKER));
+            if (changes.isEmpty(location.versions())) changes.delete(location.versions());
+            else changes.put(location.versions(), (isLatest ? folder.withNullLatest() : folder).entry());
+            return;
+        }
+        String name = VersionFolder.fileName(version.versionId());
+        if (isLatest) {
+            putLatest(changes, location, folder, name, version.entry());
+        } else {
+            changes.put(location.versions(), folder.entry());
+            changes.put(location.versions().child(name), version.entry());
+        }
+        if (version.versionId().equals(VersionId.NULL)) PlainObjects.delete(changes, location);
     }
 
     /** Finds the latest version, which may be a delete marker. */
@@ -146,13 +210,15 @@ public final class ObjectVersions {
     private static Optional<StoredObject> newest(EntryLookup entries, KeyLocation location, String except)
             throws IOException {
         StoredObject[] best = new StoredObject[1];
+        boolean hasImports =
+                folder(entries, location).filter(VersionFolder::hasImports).isPresent();
         entries.list(location.versions(), NameRange.startingWith(VersionFolder.fileName("")), entry -> {
             if (entry.getName().equals(VersionFolder.NULL_MARKER)) return true;
             StoredObject version = StoredObject.ofVersion(location.key(), entry);
             if (version.versionId().equals(except)) return true;
-            if (best[0] == null || version.versionNanos() > best[0].versionNanos()) best[0] = version;
+            if (best[0] == null || VersionSequence.ORDER.compare(version, best[0]) < 0) best[0] = version;
             // Stop at the first ID with a reversed timestamp: these are listed newest first, after all other IDs.
-            return !VersionId.isReversed(version.versionId());
+            return hasImports || !VersionId.isReversed(version.versionId());
         });
         Optional<StoredObject> nullCandidate =
                 except.equals(VersionId.NULL) ? Optional.empty() : nullVersion(entries, location);
@@ -242,6 +308,7 @@ public final class ObjectVersions {
         Entry.Builder version = object.toBuilder()
                 .clearName()
                 .removeExtended(VersionFolder.NONCURRENT_SINCE)
+                .removeExtended(WriteAttributes.TIME)
                 .putExtended(VersionFolder.VERSION_ID, ByteString.copyFromUtf8(id));
         if (new StoredObject("", object).modified().equals(now))
             version.getAttributesBuilder()

@@ -34,6 +34,7 @@ public record VersionFolder(Entry entry) {
     private static final String SIZE = LATEST + "Size";
     private static final String TIME = LATEST + "Mtime";
     private static final String IS_MARKER = LATEST + "Is-Delete-Marker";
+    private static final String HAS_IMPORTS = "Kelp-Imported-Versions";
     private static final String NULL_IS_LATEST = "Seaweed-X-Amz-Null-Version-Is-Latest";
     /** Maps each directory attribute to the latest version's attribute that it mirrors. */
     private static final Map<String, String> MIRRORED_ATTRIBUTES = Map.of(
@@ -124,6 +125,16 @@ public record VersionFolder(Entry entry) {
                 .putExtended(
                         IS_MARKER, version.containsExtended(DELETE_MARKER) ? TRUE : ByteString.copyFromUtf8("false"));
         return new VersionFolder(changed.build());
+    }
+
+    /** Returns whether the directory may hold imported versions, whose IDs say nothing about their order. */
+    boolean hasImports() {
+        return entry.containsExtended(HAS_IMPORTS);
+    }
+
+    VersionFolder withImports() {
+        return new VersionFolder(
+                entry.toBuilder().putExtended(HAS_IMPORTS, TRUE).build());
     }
 
     /** Returns a copy that marks the null version as the latest. */

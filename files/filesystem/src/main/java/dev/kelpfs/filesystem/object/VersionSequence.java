@@ -13,14 +13,15 @@ import java.util.OptionalLong;
 /**
  * Reads the versions of one object, newest first. Version file names already sort in this order, so the cost of a page
  * is proportional to its size. The exception is directories written by early SeaweedFS releases, whose timestamps are
- * not reversed; these are read in full and sorted. The null version is stored outside the directory and is merged in by
+ * not reversed, and those with imported versions; these are read in full and sorted. The null version is stored outside the directory and is merged in by
  * its timestamp.
  *
  * <p>Not thread-safe.
  */
 public final class VersionSequence {
     private static final NameRange ALL = NameRange.startingWith(VersionFolder.fileName(""));
-    private static final Comparator<StoredObject> ORDER =
+    /** Newest first. */
+    static final Comparator<StoredObject> ORDER =
             Comparator.comparingLong(StoredObject::versionNanos).reversed().thenComparing(StoredObject::versionId);
 
     private final EntryLookup entries;
@@ -72,7 +73,8 @@ public final class VersionSequence {
                 VersionId.nanos(folder.map(VersionFolder::latestId).orElse(VersionId.NULL));
         nullVersionNanos = nullVersion.map(StoredObject::versionNanos).orElse(Long.MAX_VALUE);
         // SeaweedFS stores null version times in whole seconds, so the latest-version pointer takes precedence.
-        nullVersionNanos = latest.isEmpty() ? Long.MAX_VALUE : Math.min(nullVersionNanos, latest.getAsLong() - 1);
+        if (!hasImports() || folder.orElseThrow().latestId().equals(VersionId.NULL))
+            nullVersionNanos = latest.isEmpty() ? Long.MAX_VALUE : Math.min(nullVersionNanos, latest.getAsLong() - 1);
         if (after.isEmpty()) return visitFiles("", Long.MAX_VALUE);
         // If the null version was deleted since the previous page, its position is unknown, so visit all versions.
         boolean isKnown = nullVersion.isPresent() && nullVersionNanos < Long.MAX_VALUE;
@@ -86,7 +88,7 @@ public final class VersionSequence {
         Optional<Entry> last = entries.find(location.versions().child(VersionFolder.fileName(after)));
         long before = last.map(
                         entry -> StoredObject.ofVersion(location.key(), entry).versionNanos())
-                .orElse(VersionId.nanos(after).orElse(Long.MAX_VALUE));
+                .orElse(hasImports() ? Long.MAX_VALUE : VersionId.nanos(after).orElse(Long.MAX_VALUE));
         nullVersionNanos = nullVersion.map(StoredObject::versionNanos).orElse(0L);
         if (nullVersionNanos > before) nullVersion = Optional.empty();
         return visitFiles(after, before);
@@ -127,6 +129,7 @@ public final class VersionSequence {
 
     /** Returns whether the file names are in version order, judging by the first one. */
     private boolean isOrdered() throws IOException {
+        if (hasImports()) return false;
         boolean[] isOrdered = {true};
         entries.list(location.versions(), ALL, entry -> {
             isOrdered[0] = VersionId.isReversed(
@@ -135,6 +138,10 @@ public final class VersionSequence {
             return false;
         });
         return isOrdered[0];
+    }
+
+    private boolean hasImports() {
+        return folder.filter(VersionFolder::hasImports).isPresent();
     }
 
     private boolean emit(StoredObject version) {

@@ -60,6 +60,7 @@ final class AccountActions {
         all.putAll(holderActions("Group", EntityPolicies.groups(files)));
         all.putAll(holderActions("Role", EntityPolicies.roles(files)));
         all.putAll(stubActions());
+        all.putAll(new IdentityImport(files, identities, dependencies.newKeys).actions());
         Simulation simulation = new Simulation(identities, dependencies.kinds, files.account());
         all.put("SimulatePrincipalPolicy", simulation::simulatePrincipal);
         all.put("SimulateCustomPolicy", simulation::simulatePolicies);

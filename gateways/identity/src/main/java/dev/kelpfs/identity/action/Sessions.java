@@ -165,6 +165,9 @@ final class Sessions {
         }
         IamSession.Builder session = IamSession.newBuilder();
         Optional<IamSession> parent = identities.session(call.sessionToken());
+        // The session's policies would replace the one that limits the key.
+        if (parent.isEmpty() && !call.caller().principal().limits().isEmpty())
+            throw IamError.ACCESS_DENIED.failure("a service account with a policy cannot request a session");
         if (parent.isEmpty()) return session.setUser(call.caller().name()).setUserKey(call.accessKeyId());
         List<UserTag> inherited = parent.get().getTagsList().stream()
                 .filter(tag -> parent.get().getTransitiveTagsList().contains(tag.getKey()))

@@ -14,6 +14,7 @@ import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.iam.Group;
 import dev.kelpfs.wire.iam.Identity;
 import dev.kelpfs.wire.iam.S3ApiConfiguration;
+import dev.kelpfs.wire.iam.ServiceAccount;
 import dev.kelpfs.wire.kelp.IamDetails;
 import dev.kelpfs.wire.kelp.IamRole;
 import dev.kelpfs.wire.kelp.IamSessionKey;
@@ -67,14 +68,20 @@ record IdentityRecords(FileTree files) {
             roleDetails.put(role.getName(), IamFiles.details(file));
         }
         for (Entry file : list(files, GROUPS)) merge(GROUPS, file, all.addGroupsBuilder());
-        for (Entry file : list(files, SERVICE_ACCOUNTS)) merge(SERVICE_ACCOUNTS, file, all.addServiceAccountsBuilder());
+        Map<String, String> limits = new HashMap<>();
+        for (Entry file : list(files, SERVICE_ACCOUNTS)) {
+            ServiceAccount.Builder account = all.addServiceAccountsBuilder();
+            merge(SERVICE_ACCOUNTS, file, account);
+            String limit = IamFiles.details(file).getSessionPolicy();
+            if (!limit.isEmpty()) limits.put(account.getId(), limit);
+        }
         for (Entry file : list(files, POLICIES)) {
             String name = file.getName().substring(0, file.getName().length() - SUFFIX.length());
             add(all, name, files.text(file));
         }
         Optional<Entry> inline = files.find(INLINE);
         if (inline.isPresent()) addInline(all, files.text(inline.get()));
-        return new StoredIam(all.build(), roles, users, roleDetails);
+        return new StoredIam(all.build(), roles, users, roleDetails, limits);
     }
 
     /** Returns the session signing keys; empty until the first session is issued. */

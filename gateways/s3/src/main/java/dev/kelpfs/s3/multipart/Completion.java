@@ -7,11 +7,13 @@ import dev.kelpfs.core.json.JsonText;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.encryption.EncryptionAttributes;
 import dev.kelpfs.filesystem.object.StoredObject;
+import dev.kelpfs.filesystem.object.VersionOrigin;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.body.PartChecksums;
 import dev.kelpfs.s3.encryption.EncryptionHeaders;
 import dev.kelpfs.s3.object.Conditions;
+import dev.kelpfs.s3.object.ImportHeaders;
 import dev.kelpfs.s3.object.ObjectAttributes;
 import dev.kelpfs.s3.object.ObjectHeaders;
 import dev.kelpfs.s3.object.ObjectTree;
@@ -100,6 +102,7 @@ public final class Completion {
     private StoredObject complete(S3Call call, List<XmlElement> requested) throws IOException {
         EntryPath path = uploads.path(call);
         Entry initiated = uploads.require(call);
+        Optional<VersionOrigin> origin = ImportHeaders.origin(call, clock.instant());
         call.early().allow(head -> EncryptionHeaders.describe(head, initiated.getExtendedMap()));
         return objects.files().change(List.of(path, objects.path(call.address())), changes -> {
             Optional<StoredObject> current = objects.find(changes, call.address());
@@ -111,7 +114,7 @@ public final class Completion {
             StoredObject object = new StoredObject(call.key(), assemble(call, upload, parts));
             CompletionChecks.requireObject(call, object, parts);
             Conditions.requireWritable(call.request(), current);
-            StoredObject stored = objects.put(changes, call.address(), object.entry());
+            StoredObject stored = objects.put(changes, call.address(), object.entry(), origin);
             Set<Part> used = new HashSet<>(parts);
             for (Part part : all) {
                 if (!used.contains(part))

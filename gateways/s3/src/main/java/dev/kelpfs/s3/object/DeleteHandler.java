@@ -2,10 +2,14 @@ package dev.kelpfs.s3.object;
 
 import dev.kelpfs.filesystem.object.KeyLocation;
 import dev.kelpfs.filesystem.object.ObjectLock;
+import dev.kelpfs.filesystem.object.ObjectVersions;
 import dev.kelpfs.filesystem.object.StoredObject;
+import dev.kelpfs.filesystem.object.VersionOrigin;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.ObjectAddress;
+import dev.kelpfs.s3.protocol.S3Error;
+import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
@@ -30,18 +34,34 @@ public final class DeleteHandler {
     record Result(String versionId, boolean isMarker) {}
 
     public Response handle(S3Call call) throws IOException {
-        Result result = delete(
-                call,
-                call.key(),
-                call.version(),
-                current -> Conditions.requireExpected(
-                        call.header("if-match"),
-                        call.header("x-amz-if-match-size"),
-                        call.header("x-amz-if-match-last-modified-time"),
-                        current));
+        Result result = ImportHeaders.isImport(call) && call.version().isEmpty()
+                ? importMarker(call)
+                : delete(call, call.key(), call.version(), current -> requireExpected(call, current));
         Response response = Response.of(204);
         if (!result.versionId.isEmpty()) response.header(ObjectHeaders.VERSION_HEADER, result.versionId);
         return result.isMarker ? response.header("x-amz-delete-marker", "true") : response;
+    }
+
+    private static void requireExpected(S3Call call, Optional<StoredObject> current) {
+        Conditions.requireExpected(
+                call.header("if-match"),
+                call.header("x-amz-if-match-size"),
+                call.header("x-amz-if-match-last-modified-time"),
+                current);
+        if (ImportHeaders.isImport(call)
+                && !current.map(VersionOrigin::isImported).orElse(true))
+            throw S3Error.PRECONDITION_FAILED.failure("an import deletes only versions that were imported");
+    }
+
+    private Result importMarker(S3Call call) throws IOException {
+        ObjectTree.requireWritable(call.key());
+        Optional<VersionOrigin> origin = ImportHeaders.origin(call, clock.instant());
+        Entry marker = ObjectVersions.marker(call.caller().account().id(), clock.instant());
+        StoredObject stored = objects.files()
+                .change(
+                        List.of(objects.path(call.address())),
+                        changes -> objects.put(changes, call.address(), marker, origin));
+        return new Result(stored.versionId(), true);
     }
 
     /**

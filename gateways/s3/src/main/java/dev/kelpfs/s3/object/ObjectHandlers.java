@@ -103,16 +103,10 @@ public final class ObjectHandlers {
                 encryption.forObject(call.request().headers(), objects.requireBucket(call.bucket()));
         UploadBody body = call.upload();
         StoredObject stored = writer.write(
-                call.address(),
-                body,
-                body.expectedBytes(),
-                type.isEmpty() ? ObjectAttributes.DEFAULT_TYPE : type,
-                contentEncryption,
-                () -> {
+                call, body, type.isEmpty() ? ObjectAttributes.DEFAULT_TYPE : type, contentEncryption, () -> {
                     body.checksum().ifPresent(sum -> ObjectAttributes.putChecksum(attributes, sum));
                     return attributes;
-                },
-                current -> Conditions.requireWritable(call.request(), current));
+                });
         Response response = ObjectHeaders.describeNew(stored, Response.of(200).header("ETag", stored.quotedEtag()));
         EncryptionHeaders.describeNew(response, stored.entry().getExtendedMap());
         body.checksum()

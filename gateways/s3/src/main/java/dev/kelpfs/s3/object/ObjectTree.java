@@ -14,6 +14,7 @@ import dev.kelpfs.filesystem.object.PlainObjects;
 import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.filesystem.object.VersionFolder;
 import dev.kelpfs.filesystem.object.VersionId;
+import dev.kelpfs.filesystem.object.VersionOrigin;
 import dev.kelpfs.filesystem.object.VersionSequence;
 import dev.kelpfs.filesystem.object.VersionVisitor;
 import dev.kelpfs.filesystem.object.Versioning;
@@ -252,6 +253,25 @@ public final class ObjectTree {
                 object.getAttributes().getMtime(), object.getAttributes().getMtimeNs());
         return versions.put(
                 changes, requireBucket(address.bucket()), location(address), PlainObjects.asFile(object), created);
+    }
+
+    /**
+     * Like {@link #put(Changes, ObjectAddress, Entry)}, but if there is an origin, inserts the version into the object's history.
+     *
+     * @throws S3Exception PreconditionFailed if the imported version exists, or a newer object would be overwritten
+     */
+    public StoredObject put(Changes changes, ObjectAddress address, Entry object, Optional<VersionOrigin> origin)
+            throws IOException {
+        if (origin.isEmpty()) return put(changes, address, object);
+        return versions.insert(
+                        changes,
+                        requireBucket(address.bucket()),
+                        location(address),
+                        PlainObjects.asFile(object),
+                        origin.get(),
+                        clock.instant())
+                .orElseThrow(() ->
+                        S3Error.PRECONDITION_FAILED.failure("the version exists or is newer than the imported one"));
     }
 
     /**

@@ -8,6 +8,9 @@ import dev.kelpfs.core.Md5;
 import dev.kelpfs.filesystem.encryption.ContentEncryption;
 import dev.kelpfs.filesystem.object.FolderEntry;
 import dev.kelpfs.filesystem.object.StoredObject;
+import dev.kelpfs.filesystem.object.VersionOrigin;
+import dev.kelpfs.s3.body.UploadBody;
+import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.ObjectAddress;
 import dev.kelpfs.s3.protocol.S3Exception;
 import dev.kelpfs.wire.filer.Entry;
@@ -68,6 +71,37 @@ public final class ObjectWriter {
             Attributes attributes,
             Check check)
             throws IOException {
+        return write(
+                address,
+                content,
+                WriteSpec.of(mime, expectedBytes),
+                encryption,
+                attributes,
+                entry -> commit(address, entry, check, Optional.empty()));
+    }
+
+    /** Stores the body of a PutObject request, which may be an import. */
+    StoredObject write(S3Call call, UploadBody body, String mime, ContentEncryption encryption, Attributes attributes)
+            throws IOException {
+        Optional<VersionOrigin> origin = ImportHeaders.origin(call, clock.instant());
+        Check check = current -> Conditions.requireWritable(call.request(), current);
+        return write(
+                call.address(),
+                body,
+                WriteSpec.of(mime, body.expectedBytes()),
+                encryption,
+                attributes,
+                entry -> commit(call.address(), entry, check, origin));
+    }
+
+    private StoredObject write(
+            ObjectAddress address,
+            InputStream content,
+            WriteSpec spec,
+            ContentEncryption encryption,
+            Attributes attributes,
+            ContentCommit.Step<Entry, StoredObject, IOException> commit)
+            throws IOException {
         objects.requireBucket(address.bucket());
         InputStream rest = content;
         if (address.key().endsWith("/") && encryption == ContentEncryption.NONE) {
@@ -75,7 +109,7 @@ public final class ObjectWriter {
             if (start.length <= FolderEntry.MAX_CONTENT_BYTES) {
                 WrittenContent inline = new WrittenContent(
                         List.of(), ByteString.copyFrom(start), start.length, ByteString.copyFrom(Md5.of(start)));
-                return commit(address, entry(inline, mime, attributes.get()), check);
+                return commit.commit(entry(inline, spec.mime(), attributes.get()));
             }
             rest = new SequenceInputStream(new ByteArrayInputStream(start), content);
         }
@@ -83,11 +117,11 @@ public final class ObjectWriter {
                 objects.files(),
                 objects.path(address),
                 rest,
-                WriteSpec.of(mime, expectedBytes),
-                stored -> entry(stored.written(), mime, attributes.get()).toBuilder()
+                spec,
+                stored -> entry(stored.written(), spec.mime(), attributes.get()).toBuilder()
                         .putAllExtended(stored.attributes())
                         .build(),
-                entry -> commit(address, entry, check));
+                commit);
     }
 
     /**
@@ -166,10 +200,11 @@ public final class ObjectWriter {
         });
     }
 
-    private StoredObject commit(ObjectAddress address, Entry entry, Check check) throws IOException {
+    private StoredObject commit(ObjectAddress address, Entry entry, Check check, Optional<VersionOrigin> origin)
+            throws IOException {
         return objects.files().change(List.of(objects.path(address)), changes -> {
             check.check(objects.find(changes, address));
-            return objects.put(changes, address, entry);
+            return objects.put(changes, address, entry, origin);
         });
     }
 }

@@ -56,6 +56,7 @@ public final class OperationTable {
             entry("DELETE bucket encryption", S3Operation.DELETE_BUCKET_ENCRYPTION),
             entry("GET bucket object-lock", S3Operation.GET_BUCKET_OBJECT_LOCK),
             entry("GET bucket website", S3Operation.GET_BUCKET_WEBSITE),
+            entry("PUT bucket website", S3Operation.PUT_BUCKET_WEBSITE),
             entry("DELETE bucket website", S3Operation.DELETE_BUCKET_WEBSITE),
             entry("GET bucket replication", S3Operation.GET_BUCKET_REPLICATION),
             entry("DELETE bucket replication", S3Operation.DELETE_BUCKET_REPLICATION),

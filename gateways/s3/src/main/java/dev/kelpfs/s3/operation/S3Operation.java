@@ -59,6 +59,7 @@ public enum S3Operation {
     DELETE_BUCKET_ENCRYPTION(ActionKind.ADMIN, "PutEncryptionConfiguration"),
     GET_BUCKET_OBJECT_LOCK(ActionKind.READ, "GetBucketObjectLockConfiguration"),
     GET_BUCKET_WEBSITE(ActionKind.READ, "GetBucketWebsite"),
+    PUT_BUCKET_WEBSITE(ActionKind.WRITE, "PutBucketWebsite"),
     DELETE_BUCKET_WEBSITE(ActionKind.WRITE, "DeleteBucketWebsite"),
     GET_BUCKET_REPLICATION(ActionKind.READ, "GetReplicationConfiguration"),
     DELETE_BUCKET_REPLICATION(ActionKind.WRITE, "PutReplicationConfiguration"),

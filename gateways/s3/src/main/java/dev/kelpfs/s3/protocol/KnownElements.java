@@ -87,7 +87,19 @@ final class KnownElements {
             entry("Tagging", "TagSet"),
             entry("Tagging/TagSet", "Tag*"),
             entry("Tagging/TagSet/Tag", "Key Value"),
-            entry("VersioningConfiguration", "Status MfaDelete"));
+            entry("VersioningConfiguration", "Status MfaDelete"),
+            entry("WebsiteConfiguration", "IndexDocument ErrorDocument RedirectAllRequestsTo RoutingRules"),
+            entry("WebsiteConfiguration/IndexDocument", "Suffix"),
+            entry("WebsiteConfiguration/ErrorDocument", "Key"),
+            entry("WebsiteConfiguration/RedirectAllRequestsTo", "HostName Protocol"),
+            entry("WebsiteConfiguration/RoutingRules", "RoutingRule*"),
+            entry("WebsiteConfiguration/RoutingRules/RoutingRule", "Condition Redirect"),
+            entry(
+                    "WebsiteConfiguration/RoutingRules/RoutingRule/Condition",
+                    "KeyPrefixEquals HttpErrorCodeReturnedEquals"),
+            entry(
+                    "WebsiteConfiguration/RoutingRules/RoutingRule/Redirect",
+                    "HostName Protocol HttpRedirectCode ReplaceKeyPrefixWith ReplaceKeyWith"));
 
     private KnownElements() {}
 
