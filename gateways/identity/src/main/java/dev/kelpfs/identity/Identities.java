@@ -143,8 +143,10 @@ public final class Identities {
             boolean isExpired = each.getExpiration() != 0 && each.getExpiration() <= now.getEpochSecond();
             if (parent == null || each.getDisabled() || isExpired) continue;
             String limit = all.serviceAccountPolicies().get(each.getId());
-Identity identity = each.getActionsCount() == 0 ? parent : parent.restrictedTo(each.getActionsList());
-if (limit != null) identity = parent.as(parent.principal().inSession(Map.of(), List.of(Policy.storedForIdentity(limit, problems))));
+            Identity identity = each.getActionsCount() == 0 ? parent : parent.restrictedTo(each.getActionsList());
+            if (limit != null)
+                identity = parent.as(
+                        parent.principal().inSession(Map.of(), List.of(Policy.storedForIdentity(limit, problems))));
             for (AccessKey key : keys(List.of(each.getCredential()), environment)) add(byKey, key, identity, problems);
         }
         Map<String, Role> roles = new HashMap<>();

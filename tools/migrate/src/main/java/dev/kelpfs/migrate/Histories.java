@@ -74,7 +74,7 @@ final class Histories {
         // Some servers list a page's markers after its objects, so only the order within each kind is reliable.
         Comparator<Row> newestFirst = Comparator.comparing((Row row) -> !row.isLatest)
                 .thenComparing(row -> row.version.modified(), Comparator.reverseOrder())
-                .thenComparing(Row::position);
+                .thenComparingLong(Row::position);
         List<Version> versions = new ArrayList<>();
         while (!objects.isEmpty() || !markers.isEmpty()) {
             boolean isObject = markers.isEmpty()

@@ -106,9 +106,9 @@ final class IdentityImport {
         requireUnused(identities.latest(), account.getCredential(), parent);
         String limit = form.has(PolicyText.DOCUMENT) ? PolicyText.of(form, PolicyText.DOCUMENT) : "";
         ServiceAccount.Builder stored = account.toBuilder().setParentUser(parent);
-// An export, or a SeaweedFS gateway, does not see the policy. There, this unknown action allows nothing.
-if (!limit.isEmpty()) stored.clearActions().addActions("LimitedByPolicy");
-store(RecordKind.SERVICE_ACCOUNTS, "ASVA", name, stored.build(), limit);
+        // An export, or a SeaweedFS gateway, does not see the policy. There, this unknown action allows nothing.
+        if (!limit.isEmpty()) stored.clearActions().addActions("LimitedByPolicy");
+        store(RecordKind.SERVICE_ACCOUNTS, "ASVA", name, stored.build(), limit);
     }
 
     private static void requireUnused(Identities known, Credential key, String user) {
