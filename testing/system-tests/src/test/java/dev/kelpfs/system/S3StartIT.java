@@ -209,6 +209,8 @@ class S3StartIT {
                 client.putObject(request -> request.bucket("photos").key("k"), RequestBody.fromString("content"));
             }
             assertThat(directory.resolve("kelp/data/m" + master.http())).isDirectory();
+            assertThat(directory.resolve("kelp/data/logs/weed.INFO")).isNotEmptyFile();
+            assertThat(Files.readAllLines(mini.plan().log())).noneMatch(line -> line.matches("I\\d{4} .*"));
             mini.awaitLine(Pattern.compile("data +" + directory.resolve("kelp/data")), WeedServer.START_TIMEOUT);
             try (ManagedProcess gateway = ManagedProcess.start(WeedLauncher.plan(
                     "s3",

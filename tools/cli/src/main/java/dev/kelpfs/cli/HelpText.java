@@ -11,9 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Help and usage text, printed by {@code help}, by {@code -h} and after a usage error. */
+/** Help and usage text, printed by {@code help} and by {@code -h}. */
 final class HelpText {
     static final String NAME = "help";
+    static final String GLOBAL_HINT = "Run 'weed help -all' for the global flags, which go before the command.";
 
     private static final Set<String> ALL = Set.of("-all", "--all");
     /**
@@ -34,13 +35,13 @@ final class HelpText {
             "admin",
             "shell",
             "why",
+            "migrate",
+            "autocomplete",
             "filer.sync",
             "filer.backup",
             "cluster.backup",
             "cluster.restore",
             "fix",
-            "compact",
-            "export",
             "version");
 
     private static final int LINE_LENGTH = 100;
@@ -49,21 +50,31 @@ final class HelpText {
 
     private final List<Command> commands;
 
+    private enum Detail {
+        OVERVIEW,
+        EXAMPLES,
+        ALL
+    }
+
     HelpText(List<Command> commands) {
         this.commands = commands;
     }
 
     /** Returns the text printed by {@code weed} without arguments. */
     String usage() {
-        return list(false);
+        return list(Detail.OVERVIEW);
     }
 
-    /** Returns the text printed after an invalid global flag. */
-    static String globalFlags() {
+    /** Returns the line printed after an invalid flag or argument. */
+    static String hint(Command command) {
+        return "Run 'weed help " + command.name() + "' for its flags and an example.";
+    }
+
+    private static String globalFlags() {
         return "Global flags (before the command):\n" + FlagUsage.of(GlobalFlags.TABLE);
     }
 
-    /** Returns the text printed after an invalid command flag. */
+    /** Returns the text printed by a command's {@code -h}. */
     String usage(Command command) {
         return "Example: weed " + example(command) + "\n"
                 + "Default Usage:\n" + flags(command, false)
@@ -76,7 +87,7 @@ final class HelpText {
         List<String> topics =
                 arguments.stream().filter(argument -> !ALL.contains(argument)).toList();
         if (topics.isEmpty()) {
-            out.print(list(showsAll));
+            out.print(list(showsAll ? Detail.ALL : Detail.EXAMPLES));
             out.flush();
             return ExitCode.OK;
         }
@@ -124,9 +135,10 @@ final class HelpText {
                 + " -all' to list all flags.\n";
     }
 
-    private String list(boolean showsAll) {
+    private String list(Detail detail) {
+        boolean isOverview = detail == Detail.OVERVIEW;
         StringBuilder text = new StringBuilder("""
-                Kelp: the Weed File System on the JVM.
+                Kelp: a distributed object store and file system.
                 Usage: weed [global flags] command [flags] [arguments]
                 """);
         TASKS.forEach((task, names) -> {
@@ -134,10 +146,13 @@ final class HelpText {
             List<Command> known = commands.stream()
                     .filter(command -> names.contains(command.name()))
                     .toList();
-            known.stream()
-                    .filter(command -> showsAll || COMMON.contains(command.name()))
-                    .forEach(command -> append(text, command));
-            if (!showsAll)
+            for (Command command : known) {
+                if (isOverview && !COMMON.contains(command.name())) continue;
+                append(text, command);
+                if (!isOverview)
+                    text.append("        $ weed ").append(example(command)).append('\n');
+            }
+            if (isOverview)
                 appendNames(
                         text,
                         known.stream()
@@ -145,10 +160,11 @@ final class HelpText {
                                 .filter(name -> !COMMON.contains(name))
                                 .toList());
         });
-        if (!showsAll)
-            return text.append(
-                            "\nRun 'weed help command' for details on a command, or 'weed help -all' to list everything.\n")
-                    .toString();
+        if (isOverview)
+            return text + "\nRun 'weed help' for examples, or 'weed help command' for details on a command.\n";
+        if (detail == Detail.EXAMPLES)
+            return text
+                    + "\nRun 'weed help command' for details on a command, or 'weed help -all' for the global flags.\n";
         text.append("\nNot supported yet\n");
         commands.stream().filter(command -> !command.isSupported()).forEach(command -> append(text, command));
         return text.append('\n')
@@ -203,7 +219,7 @@ final class HelpText {
                         "filer.recover",
                         "s3.rewrap"));
         tasks.put(
-                "Replicate and back up",
+                "Migrate, replicate and back up",
                 List.of(
                         "migrate",
                         "filer.sync",

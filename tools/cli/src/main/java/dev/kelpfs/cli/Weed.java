@@ -5,6 +5,7 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
+import dev.kelpfs.cli.command.VersionCommand;
 import dev.kelpfs.cli.logging.LogSettings;
 import dev.kelpfs.cli.logging.Logging;
 import dev.kelpfs.cli.logging.Severity;
@@ -32,34 +33,37 @@ final class Weed {
     }
 
     ExitCode run(List<String> arguments) {
-        if (arguments.equals(List.of("--version")) || arguments.equals(List.of("-version")))
-            return run(List.of("version"));
+        if (arguments.equals(List.of("--version")) || arguments.equals(List.of("-version"))) {
+            context.out().println(VersionCommand.release());
+            return context.out().checkError() ? ExitCode.FAILED : ExitCode.OK;
+        }
         CommandLine globalLine = new CommandLine(GlobalFlags.TABLE, context.environment(), context.files());
         Optional<String> commandOptionsFile = CommandLine.optionsFileIn(arguments);
         return switch (globalLine.read(arguments, commandOptionsFile)) {
-            case ParseResult.HelpRequested _ -> usage(List.of(), help.usage());
-            case ParseResult.Rejected(var lines) -> usage(lines, HelpText.globalFlags());
+            case ParseResult.HelpRequested _ -> usage(help.usage());
+            case ParseResult.Rejected(var lines) -> error(lines, HelpText.GLOBAL_HINT);
             case ParseResult.Parsed(var global, var rest) ->
                 rest.isEmpty()
-                        ? usage(List.of(), help.usage())
+                        ? usage(help.usage())
                         : runCommand(global, rest.getFirst(), rest.subList(1, rest.size()));
         };
     }
 
     private ExitCode runCommand(FlagValues global, String name, List<String> arguments) {
         if (name.equals(HelpText.NAME)) return help.run(arguments, context.out(), context.err());
-        Optional<Command> found = find(name);
-        if (found.isEmpty()) return usage(unknown(name), "");
+        // Most other programs use this name.
+        Optional<Command> found = find(name.equals("completion") ? "autocomplete" : name);
+        if (found.isEmpty()) return usage(unknown(name));
         Command command = found.get();
-        if (!command.isSupported()) return usage(List.of(HelpText.unsupportedMessage(command)), "");
+        if (!command.isSupported()) return usage(HelpText.unsupportedMessage(command) + "\n");
         CommandLine line = new CommandLine(command.flags(), context.environment(), context.files());
         return switch (line.read(arguments)) {
-            case ParseResult.HelpRequested _ -> usage(List.of(), help.usage(command));
-            case ParseResult.Rejected(var lines) -> usage(lines, help.usage(command));
+            case ParseResult.HelpRequested _ -> usage(help.usage(command));
+            case ParseResult.Rejected(var lines) -> error(lines, hint(command, arguments));
             case ParseResult.Parsed(var flags, var positionals) ->
                 positionals.isEmpty() || command.takesArguments()
                         ? run(command, new Invocation(command, global, flags, positionals, context))
-                        : usage(List.of(unexpectedArguments(command, positionals)), help.usage(command));
+                        : error(List.of(unexpectedArguments(command, positionals)), hint(command, arguments));
         };
     }
 
@@ -77,11 +81,11 @@ final class Weed {
         try {
             Logging.start(LogSettings.of(invocation.global(), command.isQuiet()), context.err());
         } catch (IllegalArgumentException e) {
-            return usage(List.of(String.valueOf(e.getMessage())), HelpText.globalFlags());
+            return error(List.of(String.valueOf(e.getMessage())), HelpText.GLOBAL_HINT);
         }
         try {
             ExitCode code = command.action().run(invocation);
-            if (code == ExitCode.USAGE) return usage(List.of(), help.usage(command));
+            if (code == ExitCode.USAGE) return usage(HelpText.hint(command) + "\n");
             if (!context.out().checkError()) return code;
             context.err().println("weed " + command.name() + ": failed to write to stdout; the output is incomplete");
             return code == ExitCode.OK ? ExitCode.FAILED : code;
@@ -96,21 +100,27 @@ final class Weed {
         return commands.stream().filter(command -> command.name().equals(name)).findFirst();
     }
 
-    private List<String> unknown(String name) {
+    private String unknown(String name) {
         List<String> names = commands.stream().map(Command::name).toList();
         String hint = SpellingSuggestion.of(name, names)
                 .map(suggestion -> "Did you mean " + suggestion + "? ")
                 .orElse("");
-        return List.of(
-                "weed: unknown subcommand \"" + name + "\"", hint + "Run 'weed help' for the list of subcommands.");
+        return "weed: unknown subcommand \"" + name + "\"\n" + hint + "Run 'weed help' for the list of subcommands.\n";
     }
 
-    private ExitCode usage(List<String> lines, String text) {
-        lines.forEach(context.err()::println);
+    private static String hint(Command command, List<String> arguments) {
+        boolean replacesMinio =
+                command.name().equals("server") || command.name().equals("mini");
+        return (replacesMinio ? MinioArguments.advice(arguments) : Optional.<String>empty())
+                .orElseGet(() -> HelpText.hint(command));
+    }
+
+    private ExitCode error(List<String> clauses, String hint) {
+        return usage(String.join("; ", clauses) + "\n" + hint + "\n");
+    }
+
+    private ExitCode usage(String text) {
         context.err().print(text);
-        // The usage text can fill several screens, so repeat the error at the end.
-        boolean usagePrinted = !lines.isEmpty() && !text.isEmpty();
-        if (usagePrinted) context.err().println("\nweed: " + String.join("; ", lines));
         context.err().flush();
         return ExitCode.USAGE;
     }

@@ -24,8 +24,12 @@ class WeedTest {
         assertThat(code).isEqualTo(ExitCode.USAGE);
         assertThat(world.out()).isEmpty();
         assertThat(world.err())
-                .contains("    server  ", "    filer  ", "weed help -all")
+                .contains("    server  ", "    filer  ", "'weed help'")
                 .doesNotContain("-logtostderr");
+        assertThat(world.err().lines())
+                .as("fits on one screen")
+                .hasSizeLessThan(50)
+                .allMatch(line -> line.length() <= 100);
     }
 
     @Test
@@ -34,10 +38,10 @@ class WeedTest {
         assertThat(world.out())
                 .contains("    server  ", " filer.remote.sync")
                 .doesNotContain("-logtostderr", "mq.kafka.gateway");
-        assertThat(world.out().lines())
-                .as("fits on one screen")
-                .hasSizeLessThan(50)
-                .allMatch(line -> line.length() <= 100);
+        for (Command command : Commands.all()) {
+            if (command.isSupported())
+                assertThat(world.out()).contains(command.summary() + "\n        $ weed " + command.name());
+        }
         assertThat(world.err()).isEmpty();
         assertThat(run("help", "-all")).isEqualTo(ExitCode.OK);
         assertThat(world.out())
@@ -143,14 +147,31 @@ class WeedTest {
     }
 
     @Test
-    void unknownFlagPrintsErrorThenUsage() {
+    void unknownFlagPrintsOneError() {
         assertThat(run("server", "-volume.prot=1")).isEqualTo(ExitCode.USAGE);
-        assertThat(world.err())
-                .startsWith(
-                        "flag provided but not defined: -volume.prot\ndid you mean -volume.port?\nExample: weed server ");
-        assertThat(world.err()).containsSubsequence("Default Usage:", "  -volume.port int", "Description:");
-        assertThat(world.err())
-                .endsWith("weed: flag provided but not defined: -volume.prot; did you mean -volume.port?\n");
+        assertThat(world.err().lines())
+                .containsExactly(
+                        "flag provided but not defined: -volume.prot; did you mean -volume.port?",
+                        "Run 'weed help server' for its flags and an example.");
+    }
+
+    @Test
+    void minioArgumentsGetKelpsEquivalent() {
+        assertThat(run("server", "/disk{1...3}", "--console-address", ":9001", "--address=:9000", "--json"))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(run("mini", "-bucket=a", "--certs-dir", "/c")).isEqualTo(ExitCode.USAGE);
+        assertThat(run("server", "/data")).isEqualTo(ExitCode.USAGE);
+        assertThat(world.err().lines())
+                .contains(
+                        "  weed -log_json mini -dir=/disk1,/disk2,/disk3 -ip.bind=0.0.0.0 -admin.port=9001 -s3.port=9000",
+                        "  weed mini -bucket=a -s3.cert.file=/c/public.crt -s3.key.file=/c/private.key",
+                        "  weed mini -dir=/data");
+    }
+
+    @Test
+    void completionIsAnotherNameForAutocomplete() {
+        assertThat(run("completion", "zsh")).isEqualTo(ExitCode.OK);
+        assertThat(world.out()).startsWith("#compdef weed").contains("-from.accessKey=");
     }
 
     @Test
@@ -178,7 +199,7 @@ class WeedTest {
                         "-stderrthreshold must be",
                         "-vmodule items must look like",
                         "-log_max_files must be",
-                        "  -config_dir string");
+                        "weed help -all");
     }
 
     @Test
@@ -186,7 +207,10 @@ class WeedTest {
         assertThat(run("version")).isEqualTo(ExitCode.OK);
         assertThat(world.out()).matches("version 30GB 4\\.44  [a-z]+ [a-z0-9]+\n");
         assertThat(run("--version")).isEqualTo(ExitCode.OK);
-        assertThat(world.out().lines().distinct()).hasSize(1);
+        assertThat(world.out().lines().skip(1))
+                .singleElement()
+                .asString()
+                .matches("Kelp \\d\\S+ \\(compatible with SeaweedFS 4.44; Java \\d+\\)");
         assertThat(run("version", "please")).isEqualTo(ExitCode.USAGE);
     }
 

@@ -88,8 +88,7 @@ final class CommandRunner {
                 yield Outcome.DONE;
             }
             case ParseResult.Rejected(var lines) -> {
-                lines.forEach(err::println);
-                err.print(ShellHelp.usage(command));
+                err.println(String.join("; ", lines) + "\nFor options, run: " + command.name() + " -h");
                 yield Outcome.FAILED;
             }
             case ParseResult.Parsed(var flags, var rest) -> run(command, flags, rest, text);

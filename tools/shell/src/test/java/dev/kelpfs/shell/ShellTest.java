@@ -49,11 +49,30 @@ class ShellTest {
         assertThat(cluster.shell("help", "? volume.list", "help nonsense")).isFalse();
         assertThat(cluster.out())
                 .contains(
-                        "  lock                          \t# acquire the exclusive admin lock",
+                        "\nBuckets\n",
+                        "      > s3.bucket.create -name=pictures -owner=anna\n",
+                        "  lock                           acquire the exclusive admin lock",
                         "  cluster.check  ",
                         "  volume.vacuum  ")
                 .contains("volume.list: list all volumes", "For options, run: volume.list -h");
         assertThat(cluster.err()).contains("unknown command: nonsense");
+    }
+
+    @Test
+    void examplesInTheHelpAreValid() {
+        for (ShellCommand command : ShellCommands.all()) {
+            List<String> words = List.of(ShellHelp.example(command).split(" +"));
+            ParseResult result = new CommandLine(command.flags(), Map.of(), _ -> Optional.empty())
+                    .read(ShortFlags.expand(words.subList(1, words.size()), command.flags()));
+            assertThat(result)
+                    .as("%s", words)
+                    .isInstanceOfSatisfying(
+                            ParseResult.Parsed.class,
+                            parsed -> assertThat(command.takesArguments()
+                                            || parsed.positionals().isEmpty())
+                                    .as("%s", words)
+                                    .isTrue());
+        }
     }
 
     @Test
@@ -63,7 +82,7 @@ class ShellTest {
         assertThat(cluster.out()).contains("Total 2 collections.");
 
         assertThat(cluster.shell("volume.list -nonsense")).isFalse();
-        assertThat(cluster.err()).contains("flag provided but not defined: -nonsense", "Usage of volume.list:");
+        assertThat(cluster.err()).contains("flag provided but not defined: -nonsense", "run: volume.list -h");
         assertThat(cluster.shell("volume.list 'open")).isFalse();
         assertThat(cluster.err()).contains("unterminated ' quote");
         assertThat(cluster.shell("volume.list -h", "", " ; ", "exit", "nonsense"))

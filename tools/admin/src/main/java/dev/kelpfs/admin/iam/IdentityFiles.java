@@ -8,10 +8,13 @@ import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.fs.ToolFiles;
 import dev.kelpfs.identity.AccountName;
 import dev.kelpfs.identity.stored.IamFiles;
+import dev.kelpfs.identity.stored.InlinePolicies;
 import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.identity.stored.StoredRecord;
 import dev.kelpfs.wire.iam.Identity;
 import java.io.IOException;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +67,14 @@ public sealed class IdentityFiles permits IdentityChanges {
 
     <M extends Message> Optional<StoredRecord<M>> stored(RecordKind<M> kind, String name) throws IOException {
         return files.find(kind, name);
+    }
+
+    /** Returns the names of each user's inline policies. */
+    public Map<String, List<String>> inlinePolicyNames(Collection<String> users) throws IOException {
+        Map<String, List<String>> names = new HashMap<>();
+        files.change(transaction -> InlinePolicies.OF_USERS.of(transaction, users))
+                .forEach((user, documents) -> names.put(user, List.copyOf(documents.keySet())));
+        return names;
     }
 
     /**

@@ -42,7 +42,7 @@ public final class MigrateCommand {
                 Lists what it could not carry over, and then exits with 1.""")
             .flags(
                     Flag.text("from", "", "URL of the source, such as http://minio:9000"),
-                    Flag.text("from.accessKey", "", "access key for the source; defaults to MINIO_ROOT_USER"),
+                    Flag.text("from.accessKey", "", "access key for the source; defaults to MINIO_ROOT_USER").secret(),
                     Flag.text("from.secretKey", "", "secret key for the source; defaults to MINIO_ROOT_PASSWORD")
                             .secret(),
                     Flag.text("from.region", "us-east-1", "region of the source"),
@@ -50,7 +50,7 @@ public final class MigrateCommand {
                     Flag.text(
                             "to.accessKey",
                             "",
-                            "an administrator's access key for Kelp; defaults to AWS_ACCESS_KEY_ID or MINIO_ROOT_USER"),
+                            "an administrator's access key for Kelp; defaults to AWS_ACCESS_KEY_ID or MINIO_ROOT_USER").secret(),
                     Flag.text(
                                     "to.secretKey",
                                     "",
@@ -83,12 +83,15 @@ public final class MigrateCommand {
         if (flags.text("from").isEmpty())
             throw new InvalidArgumentsException(
                     "missing -from; specify the URL of the source, such as http://minio:9000");
-        AccessKey sourceKey = key(flags, "from", EnvironmentKeys.minio(environment), EnvironmentKeys.MINIO_NAMES);
-        AccessKey targetKey = key(
-                flags,
-                "to",
-                EnvironmentKeys.aws(environment).or(() -> EnvironmentKeys.minio(environment)),
-                EnvironmentKeys.AWS_NAMES);
+        Optional<AccessKey> root;
+        try {
+            root = EnvironmentKeys.minio(environment, invocation.context().files());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidArgumentsException(String.valueOf(e.getMessage()));
+        }
+        AccessKey sourceKey = key(flags, "from", root, EnvironmentKeys.MINIO_NAMES);
+        AccessKey targetKey =
+                key(flags, "to", EnvironmentKeys.aws(environment).or(() -> root), EnvironmentKeys.AWS_NAMES);
         Migration.Options options = new Migration.Options(
                 (int) flags.integer("concurrency", 1, MAX_CONCURRENCY, InvalidArgumentsException::new),
                 flags.isOn("delete"),

@@ -13,7 +13,8 @@ public final class VersionCommand {
     private static final Map<String, String> ARCHITECTURES = Map.of(
             "x86_64", "amd64", "amd64", "amd64", "aarch64", "arm64", "arm64", "arm64", "x86", "386", "i386", "386");
 
-    public static final Command COMMAND = Command.named("version", "print the version")
+    public static final Command COMMAND = Command.named(
+                    "version", "print the SeaweedFS-style version; --version prints Kelp's")
             .description(
                     "Prints the maximum volume size, the SeaweedFS version that this release is compatible with, the"
                             + " OS and\nthe architecture. The Kelp release is printed to stderr.")
@@ -25,6 +26,12 @@ public final class VersionCommand {
         invocation.context().out().println(line(System.getProperty("os.name"), System.getProperty("os.arch")));
         invocation.context().err().println("kelp " + KelpVersion.RELEASE + ", Java " + Runtime.version());
         return ExitCode.OK;
+    }
+
+    /** Returns the line that {@code weed --version} prints. */
+    public static String release() {
+        return "Kelp " + KelpVersion.RELEASE + " (compatible with SeaweedFS " + KelpVersion.PROTOCOL + "; Java "
+                + Runtime.version().feature() + ")";
     }
 
     /** Returns the version line; see the class comment for the format. */

@@ -5,6 +5,7 @@ import dev.kelpfs.flags.FlagValues;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Log settings from the global flags.
@@ -32,11 +33,32 @@ public record LogSettings(
     static final int WARNINGS_ONLY = -1;
 
     private static final long MIB = 1 << 20;
+    private static final long SMALL_FILE_BYTES = 16 * MIB;
 
     public LogSettings {
         if (maxFileBytes < 1) throw new IllegalArgumentException("-log_max_size_mb must be at least 1");
         if (maxFiles < 1) throw new IllegalArgumentException("-log_max_files must be at least 1, got " + maxFiles);
         if (!maxFileAge.isPositive()) throw new IllegalArgumentException("-log_rotate_hours must be at least 1");
+    }
+
+    /** Returns whether the user has said where the log goes, or has asked for more of it or for another format. */
+    public static boolean isChosen(FlagValues global) {
+        return Stream.of("logdir", "logtostderr", "alsologtostderr", "stderrthreshold", "log_json", "v", "vmodule")
+                .anyMatch(global::isExplicitlySet);
+    }
+
+    /** Returns settings that log to small files, and only warnings and errors to stderr too. */
+    public LogSettings mostlyIn(Path logs) {
+        return new LogSettings(
+                verbosity,
+                modules,
+                json,
+                Optional.of(logs),
+                false,
+                Severity.WARNING,
+                Math.min(maxFileBytes, SMALL_FILE_BYTES),
+                maxFiles,
+                maxFileAge);
     }
 
     /**

@@ -11,6 +11,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -21,7 +22,14 @@ public final class Logging {
     private static final String KELP_LOGGER = "dev.kelpfs";
     private static final int LIBRARY_VERBOSITY = 4;
 
+    private static volatile Optional<Path> directory = Optional.empty();
+
     private Logging() {}
+
+    /** Returns the file with all messages of this process, or empty if it logs only to stderr. */
+    public static Optional<Path> file() {
+        return directory.map(logs -> logs.toAbsolutePath().normalize().resolve("weed.INFO"));
+    }
 
     /**
      * Configures logging. If called again, as with several servers in one process, the last settings win.
@@ -29,13 +37,14 @@ public final class Logging {
      * @param err receives lines that are not written to files, and those at or above the stderr threshold
      */
     public static synchronized void start(LogSettings settings, PrintStream err) {
+        directory = settings.directory();
         ZoneId zone = ZoneId.systemDefault();
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.reset();
         LineAppender appender = new LineAppender(
                 new LineFormat(settings.json(), settings.verbosity() > 0, zone),
                 err,
-                settings.directory().map(directory -> files(directory, settings, zone)),
+                directory.map(logs -> files(logs, settings, zone)),
                 settings.directory().isEmpty() || settings.alsoToStderr(),
                 settings.stderrThreshold());
         appender.setContext(context);

@@ -1,9 +1,12 @@
 package dev.kelpfs.cli.server;
 
 import dev.kelpfs.cli.command.Command;
+import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
+import dev.kelpfs.cli.logging.LogSettings;
+import dev.kelpfs.cli.logging.Logging;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagValues;
@@ -15,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The {@code weed mini} command: {@code weed server} with everything enabled. Source: docs/protocol/command-line.md,
@@ -36,7 +40,7 @@ public final class MiniCommand {
             "admin",
             "true",
             "dir",
-            ".",
+            "data",
             "master.peers",
             "none",
             "volume.port",
@@ -48,8 +52,9 @@ public final class MiniCommand {
                 Starts a master, a volume server, a filer, an S3 gateway, a WebDAV server and the console with
                 single-machine defaults, and prints their addresses, an S3 access key and a console login link. They
                 listen only on localhost unless -ip or -ip.bind=0.0.0.0 is given. If a default port is in use, the next
-                free one is chosen. All data is stored in -dir, or in ./data when run from the installation directory;
-                weed server -filer -s3 can use the same data later.""")
+                free one is chosen. All data is stored in -dir; weed server -filer -s3 can use it later. Without -dir, that is
+                ./data, or the current directory if an earlier run has stored data there. The log is in logs/ below it,
+                and only warnings are printed; weed -logtostderr mini prints everything instead.""")
             .flags(MiniCommand::flagList)
             .commonFlags(
                     "dir",
@@ -62,9 +67,29 @@ public final class MiniCommand {
                     "filer.port",
                     "master.port",
                     "volume.port")
-            .runs(new Servers(ServerCommand.FILES, ServerCommand::roles, MiniCommand::components));
+            .runs(new WithLogFiles(new Servers(ServerCommand.FILES, ServerCommand::roles, MiniCommand::components)));
 
     private MiniCommand() {}
+
+    /** Moves the log into the data directory, unless a flag says where it goes or the data is on several disks. */
+    private record WithLogFiles(Servers servers) implements Command.Action {
+        @Override
+        public void warmUp(ProcessContext context) {
+            servers.warmUp(context);
+        }
+
+        @Override
+        public ExitCode run(Invocation invocation) throws StartException {
+            ProcessContext context = invocation.context();
+            List<Path> directories = new DirectoryFlags(context).paths("dir", directory(invocation.flags(), context));
+            if (directories.size() == 1 && !LogSettings.isChosen(invocation.global()))
+                Logging.start(
+                        LogSettings.of(invocation.global(), false)
+                                .mostlyIn(directories.getFirst().resolve("logs")),
+                        context.err());
+            return servers.run(invocation);
+        }
+    }
 
     private static List<Component> components(ServerSetup setup) throws StartException {
         Invocation given = setup.invocation();
@@ -106,8 +131,7 @@ public final class MiniCommand {
     /** Returns the defaults that depend on this machine. */
     private static Map<String, String> machineDefaults(FlagValues flags, ProcessContext context) throws StartException {
         Map<String, String> machineDefaults = new HashMap<>();
-        if (!flags.isExplicitlySet("dir") && isInstallDirectory(context.disk().get()))
-            machineDefaults.put("dir", "data");
+        machineDefaults.put("dir", directory(flags, context));
         if (!flags.isExplicitlySet("ip") && flags.text("master.ip").isEmpty())
             machineDefaults.put("ip", host(flags.text("ip.bind")));
         if (!flags.isOn("admin.ui")) machineDefaults.put("admin", "false");
@@ -121,14 +145,15 @@ public final class MiniCommand {
         return machineDefaults;
     }
 
-    /**
-     * Returns whether the working directory is a Kelp checkout or unpacked release, where data should not be mixed with
-     * program files. Returns false if an earlier run already stored data there, so that the data stays in use.
-     */
-    private static boolean isInstallDirectory(Disk disk) {
-        return disk.exists(Path.of("weed"))
-                && (disk.exists(Path.of("pom.xml")) || disk.exists(Path.of("lib", "kelp.jar")))
-                && !disk.exists(Path.of("vol_dir.uuid"));
+    /** Returns the value of {@code -dir}. Its default used to be the working directory, whose data stays in use. */
+    static String directory(FlagValues flags, ProcessContext context) {
+        if (flags.isExplicitlySet("dir")) return flags.text("dir");
+        Disk disk = context.disk().get();
+        return Stream.of("vol_dir.uuid", "filerldb2", "m" + flags.integer("master.port"))
+                        .map(Path::of)
+                        .anyMatch(disk::exists)
+                ? "."
+                : flags.text("dir");
     }
 
     /** Returns the host to advertise, based on the bind address. An empty result selects the detected address. */
@@ -141,12 +166,12 @@ public final class MiniCommand {
     private static int volumeMebibytes(FlagValues flags, ProcessContext context) throws StartException {
         DirectoryFlags directories = new DirectoryFlags(context);
         // Creating the directory of a lost disk would make it look replaced.
-        Optional<Path> existing = directories.paths("dir", flags.text("dir")).stream()
+        Optional<Path> existing = directories.paths("dir", directory(flags, context)).stream()
                 .filter(context.disk().get()::isDirectory)
                 .findFirst();
         Path data = existing.isPresent()
                 ? existing.get()
-                : directories.prepareAll("dir", flags.text("dir")).getFirst();
+                : directories.prepareAll("dir", directory(flags, context)).getFirst();
         try {
             long target = (context.disk().get().space(data).totalBytes() >> 20) / 100;
             int size = MIN_VOLUME_MEBIBYTES;

@@ -1,6 +1,7 @@
 package dev.kelpfs.cli.server;
 
 import dev.kelpfs.cli.command.Command;
+import dev.kelpfs.cli.command.EnvironmentKeys;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.filesystem.encryption.KeySource;
@@ -137,13 +138,18 @@ public final class S3Command {
         return withEnvironment(configured.orElse(Identities.NONE), flags);
     }
 
-    /** Adds an administrator with the access key from the environment, if one is set. */
+    /** Adds an administrator for each access key in the environment. */
     static Identities withEnvironment(Identities identities, SettingSource flags) {
-        String id = flags.environment().getOrDefault(KEY_ID, "");
-        String secret = flags.environment().getOrDefault(SECRET, "");
-        if (id.isEmpty() || secret.isEmpty()) return identities;
-        String name = "admin-" + id.substring(0, Math.min(KEY_ID_PREFIX_LENGTH, id.length()));
-        return identities.with(new AccessKey(id, secret), Identity.administrator(name));
+        Identities all = identities;
+        for (Optional<AccessKey> key : List.of(
+                EnvironmentKeys.minio(flags.environment(), flags.files()), EnvironmentKeys.aws(flags.environment()))) {
+            if (key.isEmpty()) continue;
+            String id = key.get().id();
+            all = all.with(
+                    key.get(),
+                    Identity.administrator("admin-" + id.substring(0, Math.min(KEY_ID_PREFIX_LENGTH, id.length()))));
+        }
+        return all;
     }
 
     static Gateway gateway(ServerSetup setup, S3Config config) {

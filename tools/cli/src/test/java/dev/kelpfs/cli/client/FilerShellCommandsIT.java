@@ -21,6 +21,9 @@ import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.LockAttributes;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
+import dev.kelpfs.fs.ToolFiles;
+import dev.kelpfs.identity.stored.IamFiles;
+import dev.kelpfs.identity.stored.InlinePolicies;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.sync.backup.Backup;
 import dev.kelpfs.sync.backup.LocalSink;
@@ -1065,8 +1068,10 @@ class FilerShellCommandsIT {
         runOk("s3.policy -put -name=readers -file=" + directory.resolve("readers.json")
                 + "; s3.policy.attach -policy=readers -user=anna");
         runOk("s3.group.create -name=staff -policies=readers; s3.group.add-user -group=staff -user=anna");
+        new IamFiles(new ToolFiles(filer), InstantSource.system())
+                .apply(transaction -> InlinePolicies.OF_USERS.put(transaction, "anna", Map.of("own", document)));
         assertThat(runOk("s3.user.list"))
-                .contains("anna\tkeys:[ANNA]", "policies:[readers]")
+                .contains("anna\tkeys:[ANNA]", "policies:[readers]", "inline:[own]")
                 .doesNotContain("secret");
         assertThat(cluster.shell("s3.policy -delete -name=readers").err()).contains("attached to anna, group staff");
         assertThat(cluster.shell("s3.user.create -name=ben -access_key=ANNA -secret_key=x")

@@ -77,6 +77,9 @@ class MigrateIT {
              "Action": ["s3:GetObject"], "Resource": ["arn:aws:s3:::plain/public/*"]}]}""";
 
     private static final Deque<AutoCloseable> RESOURCES = new ArrayDeque<>();
+    /** The cluster that was started last, which is the target. */
+    private static Cluster cluster;
+
     private static String sourceUrl;
     private static String targetUrl;
     private static S3Client source;
@@ -93,7 +96,7 @@ class MigrateIT {
     private static String startKelp(TestDirectory directory) throws IOException {
         ClusterRuntime runtime = new ClusterRuntime(RealDisk.create());
         RESOURCES.push(runtime);
-        Cluster cluster = new ClusterBuilder(runtime::environment)
+        cluster = new ClusterBuilder(runtime::environment)
                 .add(ClusterBuilder.master(
                         directory.resolve("master"),
                         config -> config.with(MasterConfig.GROWTH, new GrowthSettings(1, 1, 1, 1, 0.9, false, false))))
@@ -138,6 +141,18 @@ class MigrateIT {
         String output = (world.out() + world.err()).replaceAll(" +", " ");
         assertThat(code).as(output).isEqualTo(expected);
         return output;
+    }
+
+    private static String shell(String line) {
+        FakeWorld world = new FakeWorld();
+        world.in = line;
+        assertThat(world.run(
+                        "shell",
+                        "-master=" + cluster.master().address().withBothPorts(),
+                        "-filer=" + cluster.filer().address().withBothPorts()))
+                .as(world::err)
+                .isEqualTo(ExitCode.OK);
+        return world.out();
     }
 
     private static void versioning(String bucket, String status) {
@@ -283,6 +298,7 @@ class MigrateIT {
                 put -> put.bucket("plain").lifecycleConfiguration(all -> all.rules(rule)));
 
         assertThat(migrate(ExitCode.OK, "-bucket=plain", "-verify")).contains("versions copied 9 ");
+        assertThat(shell("s3.bucket.list")).containsPattern("plain\\tsize:\\d+\\tobjects:9\\s");
         assertSame("plain");
         for (String key : List.of("described", "parts"))
             assertThat(checksum(target, "plain", key)).isNotNull().isEqualTo(checksum(source, "plain", key));
@@ -342,6 +358,9 @@ class MigrateIT {
                 .contains("versions copied 2 ", "deleted 1");
         assertSame(bucket);
         assertThat(get(target, bucket, "a")).isEqualTo("v9");
+        assertThat(shell("s3.bucket.list"))
+                .as("a and b, but not their versions or the deleted c")
+                .containsPattern("history\\tsize:\\d+\\tobjects:2\\s");
 
         put(source, bucket, "a", "late in the source");
         String own = put(target, bucket, "a", "after the switch");
@@ -443,6 +462,7 @@ class MigrateIT {
                         "not migrated: lifecycle of bucket special",
                         "not migrated 2");
         assertThat(get(target, "special", "kms")).isEqualTo("text");
+        assertThat(shell("s3.bucket.list")).contains("quota:1073741824");
         var named = target.headObject(head -> head.bucket("special").key("named"));
         assertThat(named.metadata()).containsEntry("city", "=?UTF-8?B?S8O2bG4=?=");
         assertThat(target.getBucketEncryption(get -> get.bucket("special"))

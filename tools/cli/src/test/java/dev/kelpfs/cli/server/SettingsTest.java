@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.cli.FakeWorld;
 import dev.kelpfs.cli.command.Command;
+import dev.kelpfs.cli.command.EnvironmentKeys;
 import dev.kelpfs.cli.command.FlagWarnings;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
@@ -19,6 +20,7 @@ import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.flags.ParseResult;
 import dev.kelpfs.flags.Setting;
+import dev.kelpfs.identity.AccessKey;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.master.MasterConfig;
 import dev.kelpfs.master.MasterFollowerServer;
@@ -32,6 +34,7 @@ import dev.kelpfs.serving.ServerSettings;
 import dev.kelpfs.volume.DataDirectorySettings;
 import dev.kelpfs.volume.DataDirectorySettings.MinFree;
 import dev.kelpfs.volume.VolumeServerConfig;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -40,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -459,6 +463,28 @@ class SettingsTest {
         ServerSetup s3 =
                 new ServerSetup(invocation(S3Command.COMMAND, "-config=~/s3.json"), Configuration.of(Map.of()));
         assertThat(S3Command.identities(s3.flags())).isNotEqualTo(Identities.NONE);
+    }
+
+    @Test
+    void minioRootCredentialsAreAnAdministratorsKey() {
+        world.environment.putAll(
+                Map.of("MINIO_ROOT_USER", "root", "MINIO_DOMAIN", "example.com", "MINIO_SERVICE_HOST", "a"));
+        Supplier<Identities> identities = () -> S3Command.identities(
+                new ServerSetup(invocation(S3Command.COMMAND), Configuration.of(Map.of())).flags());
+        assertThatThrownBy(identities::get).hasMessageContaining("set both or neither");
+        world.environment.put("MINIO_ROOT_PASSWORD_FILE", "/run/secrets/root");
+        world.textFiles.put("/run/secrets/root", "secret\n");
+        assertThat(identities.get().administrator()).contains(new AccessKey("root", "secret"));
+        assertThat(EnvironmentKeys.notice(world.environment))
+                .contains("MINIO_ROOT_USER", "does not read MINIO_DOMAIN;");
+    }
+
+    @Test
+    void miniKeepsUsingDataInTheWorkingDirectory() throws IOException {
+        FlagValues flags = invocation(MiniCommand.COMMAND).flags();
+        assertThat(MiniCommand.directory(flags, world.context())).isEqualTo("data");
+        world.disk.createDirectories(Path.of("m9333"));
+        assertThat(MiniCommand.directory(flags, world.context())).isEqualTo(".");
     }
 
     @Test

@@ -35,7 +35,8 @@ public final class FileCommands {
         return List.of(
                 ShellCommand.named("fs.cd", "change the current directory")
                         .description(
-                                "Changes the directory that relative paths resolve against. Without a path, changes to the root.")
+                                "Changes the directory that relative paths resolve against. Without a path, changes to the root."
+                                        + "\nExample: fs.cd /pictures")
                         .takesArguments()
                         .runs(FileCommands::cd),
                 ShellCommand.named("fs.pwd", "print the current directory")

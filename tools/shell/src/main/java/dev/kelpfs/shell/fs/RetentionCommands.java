@@ -58,8 +58,8 @@ public final class RetentionCommands {
                     .takesArguments()
                     .runs(RetentionCommands::create),
             ShellCommand.named("fs.snapshot.list", "list snapshots and schedules")
-                    .description(
-                            "Shows the snapshots at or below a path, with the bytes that deleting each would free.")
+                    .description("Shows the snapshots at or below a path, with the bytes that deleting each would free."
+                            + "\nExample: fs.snapshot.list /buckets/photos")
                     .flags(CommandRun.FORMAT)
                     .takesArguments()
                     .runs(RetentionCommands::list),

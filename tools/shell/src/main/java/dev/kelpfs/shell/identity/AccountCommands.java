@@ -39,7 +39,8 @@ public final class AccountCommands {
                         create users, groups and roles, which other accounts cannot see. Cross-account bucket access must be
                         allowed by both accounts. The secret key is shown only once.
 
-                            s3.account.create -id=123456789012 -name=research""")
+                            s3.account.create -id=123456789012 -name=research
+                            Example: s3.account.create -name=sales""")
                         .flags(
                                 Flag.text("id", "", "12-digit account ID; generated if empty"),
                                 Flag.text("name", "", "display name"),
@@ -53,7 +54,8 @@ public final class AccountCommands {
                         .runs(AccountCommands::list),
                 ShellCommand.named("s3.account.delete", "delete an empty account")
                         .description("Deletes an account and its root user. The account must have no other users,"
-                                + " groups, roles, policies or buckets.")
+                                + " groups, roles, policies or buckets."
+                                + "\nExample: s3.account.delete -id=123456789012")
                         .flags(ID)
                         .runs(AccountCommands::delete));
     }

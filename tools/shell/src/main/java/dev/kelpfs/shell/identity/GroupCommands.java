@@ -39,7 +39,8 @@ public final class GroupCommands {
     public static List<ShellCommand> all() {
         return List.of(
                 ShellCommand.named("s3.group.create", "create a group")
-                        .description("Creates a group. Members inherit the group's policies.")
+                        .description("Creates a group. Members inherit the group's policies."
+                                + "\nExample: s3.group.create -name=readers -policies=read")
                         .flags(NAME, Flag.text("policies", "", "policy names, e.g. a,b"))
                         .runs(run -> IdentityChanges.apply(run.admin(), files -> create(run, files))),
                 ShellCommand.named("s3.group.list", "list groups")
@@ -47,7 +48,8 @@ public final class GroupCommands {
                         .runs(run ->
                                 UserCommands.files(run).names(RecordKind.GROUPS).forEach(run.out()::println)),
                 ShellCommand.named("s3.group.show", "show a group")
-                        .description("Shows a group's members and policies as JSON.")
+                        .description("Shows a group's members and policies as JSON."
+                                + "\nExample: s3.group.show -name=readers")
                         .flags(NAME)
                         .runs(run -> run.out()
                                 .println(JsonFormat.printer()
@@ -55,7 +57,8 @@ public final class GroupCommands {
                                         .print(UserCommands.files(run)
                                                 .require(RecordKind.GROUPS, run.required("name"))))),
                 ShellCommand.named("s3.group.delete", "delete a group")
-                        .description("Deletes a group. The group must have no members.")
+                        .description("Deletes a group. The group must have no members."
+                                + "\nExample: s3.group.delete -name=readers")
                         .flags(NAME)
                         .runs(run -> IdentityChanges.apply(run.admin(), files -> delete(run, files))),
                 ShellCommand.named("s3.group.add-user", "add a user to a group")
@@ -86,21 +89,25 @@ public final class GroupCommands {
                                 .names(RecordKind.SERVICE_ACCOUNTS)
                                 .forEach(run.out()::println)),
                 ShellCommand.named("s3.serviceaccount.show", "show a service account")
-                        .description("Shows a service account as JSON, without its secret key.")
+                        .description("Shows a service account as JSON, without its secret key."
+                                + "\nExample: s3.serviceaccount.show -id=ID")
                         .flags(ID)
                         .runs(GroupCommands::showAccount),
                 ShellCommand.named("s3.serviceaccount.delete", "delete a service account")
-                        .description("Deletes a service account and revokes its access key.")
+                        .description("Deletes a service account and revokes its access key."
+                                + "\nExample: s3.serviceaccount.delete -id=ID")
                         .flags(ID)
                         .runs(run -> IdentityChanges.apply(
                                 run.admin(), files -> files.delete(RecordKind.SERVICE_ACCOUNTS, run.required("id")))),
                 ShellCommand.named("s3.iam.export", "export all users, groups and policies to a file")
-                        .description("The file contains all secret keys and is readable only by its owner.")
+                        .description("The file contains all secret keys and is readable only by its owner."
+                                + "\nExample: s3.iam.export -file=iam.json")
                         .flags(Flag.text("file", "", "output file"))
                         .runs(GroupCommands::exportAll),
                 ShellCommand.named("s3.iam.import", "replace all users, groups and policies from a file")
                         .description("Replaces the entire IAM configuration with the contents of a file written by"
-                                + " s3.iam.export. Without -apply, only shows the counts.")
+                                + " s3.iam.export. Without -apply, only shows the counts."
+                                + "\nExample: s3.iam.import -file=iam.json -apply")
                         .flags(
                                 Flag.text("file", "", "input file"),
                                 Flag.toggle("apply", false, "replace the current configuration"))

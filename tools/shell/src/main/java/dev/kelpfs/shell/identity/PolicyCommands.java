@@ -83,7 +83,8 @@ public final class PolicyCommands {
                         .flags(BUCKET, Flag.text("access", "", "comma-separated actions, or none"))
                         .runs(PolicyCommands::setAnonymous),
                 ShellCommand.named("s3.anonymous.get", "show anonymous access to a bucket")
-                        .description("Shows the permissions of unauthenticated requests on a bucket.")
+                        .description("Shows the permissions of unauthenticated requests on a bucket."
+                                + "\nExample: s3.anonymous.get -bucket=public")
                         .flags(BUCKET)
                         .runs(run -> run.out()
                                 .println(String.join(

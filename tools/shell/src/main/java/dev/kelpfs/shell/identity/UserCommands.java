@@ -38,20 +38,24 @@ public final class UserCommands {
                         .flags(CommandRun.FORMAT)
                         .runs(UserCommands::list),
                 ShellCommand.named("s3.user.show", "show a user")
-                        .description("Shows a user as JSON, without secret keys.")
+                        .description(
+                                "Shows a user as JSON, without secret keys." + "\nExample: s3.user.show -name=anna")
                         .flags(NAME)
-                        .runs(run -> run.json(describe(files(run).require(RecordKind.USERS, run.required("name"))))),
+                        .runs(UserCommands::show),
                 ShellCommand.named("s3.user.enable", "enable a user")
-                        .description("Re-enables a disabled user and its access keys.")
+                        .description("Re-enables a disabled user and its access keys."
+                                + "\nExample: s3.user.enable -name=anna")
                         .flags(NAME)
                         .runs(run -> change(run, "name", (_, user) -> user.setDisabled(false))),
                 ShellCommand.named("s3.user.disable", "disable a user")
                         .description(
-                                "Denies all of a user's access keys until the user is re-enabled with s3.user.enable.")
+                                "Denies all of a user's access keys until the user is re-enabled with s3.user.enable."
+                                        + "\nExample: s3.user.disable -name=anna")
                         .flags(NAME)
                         .runs(run -> change(run, "name", (_, user) -> user.setDisabled(true))),
                 ShellCommand.named("s3.user.delete", "delete a user")
-                        .description("Deletes a user and its access keys, and removes it from all groups.")
+                        .description("Deletes a user and its access keys, and removes it from all groups."
+                                + "\nExample: s3.user.delete -name=anna")
                         .flags(NAME)
                         .runs(UserCommands::delete),
                 ShellCommand.named("s3.accesskey.create", "create an access key for a user")
@@ -60,7 +64,8 @@ public final class UserCommands {
                         .flags(USER, KEY, SECRET)
                         .runs(UserCommands::createKey),
                 ShellCommand.named("s3.accesskey.list", "list a user's access keys")
-                        .description("Lists the IDs of a user's access keys.")
+                        .description(
+                                "Lists the IDs of a user's access keys." + "\nExample: s3.accesskey.list -user=anna")
                         .flags(USER)
                         .runs(run -> {
                             for (Credential key : files(run)
@@ -72,11 +77,13 @@ public final class UserCommands {
                             }
                         }),
                 ShellCommand.named("s3.accesskey.delete", "delete an access key")
-                        .description("Deletes an access key. Requests signed with it are denied from then on.")
+                        .description("Deletes an access key. Requests signed with it are denied from then on."
+                                + "\nExample: s3.accesskey.delete -user=anna -access_key=ANNA")
                         .flags(USER, KEY)
                         .runs(UserCommands::deleteKey),
                 ShellCommand.named("s3.accesskey.rotate", "rotate an access key")
-                        .description("Creates a new access key for a user and deletes the given one.")
+                        .description("Creates a new access key for a user and deletes the given one."
+                                + "\nExample: s3.accesskey.rotate -user=anna -access_key=ANNA")
                         .flags(USER, KEY)
                         .runs(UserCommands::rotate));
     }
@@ -102,8 +109,16 @@ public final class UserCommands {
     }
 
     /** Returns a user's fields for output, without secrets. */
-    static Map<String, Object> describe(Identity user) {
+    private static void show(CommandRun run) throws CommandException, IOException {
+        IdentityFiles files = files(run);
+        Identity user = files.require(RecordKind.USERS, run.required("name"));
+        run.json(describe(user, files.inlinePolicyNames(List.of(user.getName()))));
+    }
+
+    private static Map<String, Object> describe(Identity user, Map<String, List<String>> inlinePolicies) {
         return Map.of(
+                "inlinePolicies",
+                inlinePolicies.getOrDefault(user.getName(), List.of()),
                 "name",
                 user.getName(),
                 "disabled",
@@ -136,14 +151,15 @@ public final class UserCommands {
 
     private static void list(CommandRun run) throws CommandException, IOException {
         IdentityFiles files = files(run);
-        List<Map<String, Object>> users = files.all(RecordKind.USERS).values().stream()
-                .map(UserCommands::describe)
-                .toList();
+        Map<String, Identity> all = files.all(RecordKind.USERS);
+        Map<String, List<String>> inline = files.inlinePolicyNames(all.keySet());
+        List<Map<String, Object>> users =
+                all.values().stream().map(user -> describe(user, inline)).toList();
         if (run.wantsJson()) run.json(users);
         else
             users.forEach(user -> run.out()
                     .println(user.get("name") + "\tkeys:" + user.get("accessKeys") + "\tactions:" + user.get("actions")
-                            + "\tpolicies:" + user.get("policies")
+                            + "\tpolicies:" + user.get("policies") + "\tinline:" + user.get("inlinePolicies")
                             + (Boolean.TRUE.equals(user.get("disabled")) ? "\tdisabled" : "")));
     }
 

@@ -5,6 +5,7 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.files.Buckets;
 import dev.kelpfs.admin.files.EntryWalk;
+import dev.kelpfs.admin.files.ObjectCount;
 import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.entry.EntryMode;
@@ -24,6 +25,7 @@ import java.util.function.Function;
 /** Commands that create, list, configure and delete buckets. */
 public final class BucketCommands {
     private static final Flag NAME = Flag.text("name", "", "bucket name");
+    private static final long MAX_COUNTED_ENTRIES = 100_000;
     private static final String ENABLED = "Enabled";
 
     private BucketCommands() {}
@@ -31,8 +33,14 @@ public final class BucketCommands {
     public static List<ShellCommand> all() {
         return List.of(
                 ShellCommand.named("s3.bucket.list", "list buckets")
-                        .description("Lists all buckets with their size, quota and owner.")
-                        .flags(CommandRun.FORMAT)
+                        .description(
+                                "Lists all buckets with the size of all their versions, the number of current objects, quota and owner. A count that ends in + has stopped early.")
+                        .flags(
+                                Flag.toggle(
+                                        "exact",
+                                        false,
+                                        "count all objects; by default, counting stops after 100,000 entries of a bucket"),
+                                CommandRun.FORMAT)
                         .runs(BucketCommands::list),
                 ShellCommand.named("s3.bucket.create", "create a bucket")
                         .description("Creates a bucket. -withLock enables Object Lock and versioning.\nExample:"
@@ -44,7 +52,8 @@ public final class BucketCommands {
                         .runs(BucketCommands::create),
                 ShellCommand.named("s3.bucket.delete", "delete a bucket and all its objects")
                         .description(
-                                "Deletes a bucket and all its contents. Fails if any object is protected by Object Lock.")
+                                "Deletes a bucket and all its contents. Fails if any object is protected by Object Lock."
+                                        + "\nExample: s3.bucket.delete -name=pictures")
                         .flags(NAME)
                         .runs(BucketCommands::delete),
                 ShellCommand.named("s3.bucket.owner", "show or set a bucket's owner")
@@ -57,7 +66,8 @@ public final class BucketCommands {
                         .mutatesOnlyWith("owner", "delete")
                         .runs(BucketCommands::owner),
                 ShellCommand.named("s3.bucket.versioning", "show or set bucket versioning")
-                        .description("Shows the versioning status. Use -enable or -suspend to change it.")
+                        .description("Shows the versioning status. Use -enable or -suspend to change it."
+                                + "\nExample: s3.bucket.versioning -name=pictures -enable")
                         .flags(
                                 NAME,
                                 Flag.toggle("enable", false, "enable versioning"),
@@ -67,7 +77,8 @@ public final class BucketCommands {
                         .runs(BucketCommands::versioning),
                 ShellCommand.named("s3.bucket.lock", "show or enable Object Lock")
                         .description("Shows whether Object Lock is enabled on a bucket. -enable turns it on"
-                                + " permanently, and also enables versioning.")
+                                + " permanently, and also enables versioning."
+                                + "\nExample: s3.bucket.lock -name=pictures -enable")
                         .flags(NAME, Flag.toggle("enable", false, "enable Object Lock"))
                         .mutatesOnlyWith("enable")
                         .runs(BucketCommands::lock),
@@ -82,10 +93,10 @@ public final class BucketCommands {
         return bucket -> CollectionTotals.of(byName, group + bucket);
     }
 
-    private record BucketRow(String name, long size, long files, long quota, String owner) {
+    private record BucketRow(String name, long size, long objects, boolean isExact, long quota, String owner) {
         @Override
         public String toString() {
-            return "  " + name + "\tsize:" + size + "\tfiles:" + files
+            return "  " + name + "\tsize:" + size + "\tobjects:" + objects + (isExact ? "" : "+")
                     + (quota <= 0 ? "" : "\tquota:" + quota + "\tusage:" + 100 * size / quota + "%")
                     + (owner.isEmpty() ? "" : "\towner:\"" + owner + "\"");
         }
@@ -94,12 +105,16 @@ public final class BucketCommands {
     private static void list(CommandRun run) throws CommandException, IOException {
         Function<String, CollectionTotals> sizes = sizes(run);
         List<BucketRow> buckets = new ArrayList<>();
-        for (Entry bucket : Buckets.of(run.admin()).all()) {
+        Buckets all = Buckets.of(run.admin());
+        long maxEntries = run.flags().isOn("exact") ? Long.MAX_VALUE : MAX_COUNTED_ENTRIES;
+        for (Entry bucket : all.all()) {
             CollectionTotals total = sizes.apply(bucket.getName());
+            ObjectCount count = ObjectCount.of(all.filer(), all.path(bucket.getName()), maxEntries);
             buckets.add(new BucketRow(
                     bucket.getName(),
                     total.liveBytes(),
-                    total.liveFiles(),
+                    count.objects(),
+                    count.isExact(),
                     bucket.getQuota(),
                     Buckets.text(bucket, Buckets.CREATOR)));
         }
