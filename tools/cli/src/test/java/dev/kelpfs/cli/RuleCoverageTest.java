@@ -23,6 +23,7 @@ class RuleCoverageTest {
             "filer",
             "s3",
             "s3.rewrap",
+            "migrate",
             "webdav",
             "sftp",
             "mount",

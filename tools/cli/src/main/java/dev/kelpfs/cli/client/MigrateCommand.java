@@ -42,15 +42,17 @@ public final class MigrateCommand {
                 Lists what it could not carry over, and then exits with 1.""")
             .flags(
                     Flag.text("from", "", "URL of the source, such as http://minio:9000"),
-                    Flag.text("from.accessKey", "", "access key for the source; defaults to MINIO_ROOT_USER").secret(),
+                    Flag.text("from.accessKey", "", "access key for the source; defaults to MINIO_ROOT_USER")
+                            .secret(),
                     Flag.text("from.secretKey", "", "secret key for the source; defaults to MINIO_ROOT_PASSWORD")
                             .secret(),
                     Flag.text("from.region", "us-east-1", "region of the source"),
                     Flag.text("to", "http://localhost:8333", "URL of Kelp's S3 gateway"),
                     Flag.text(
-                            "to.accessKey",
-                            "",
-                            "an administrator's access key for Kelp; defaults to AWS_ACCESS_KEY_ID or MINIO_ROOT_USER").secret(),
+                                    "to.accessKey",
+                                    "",
+                                    "an administrator's access key for Kelp; defaults to AWS_ACCESS_KEY_ID or MINIO_ROOT_USER")
+                            .secret(),
                     Flag.text(
                                     "to.secretKey",
                                     "",

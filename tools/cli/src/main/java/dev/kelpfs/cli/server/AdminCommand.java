@@ -98,7 +98,7 @@ public final class AdminCommand {
                 List.of(console),
                 false,
                 "",
-                link::get,
+                () -> StartMessage.consoleLogin(link.get()),
                 () -> "",
                 setup.context().out());
     }

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The {@code weed s3} command. Source: docs/protocol/command-line.md, weed s3. */
 public final class S3Command {
@@ -153,23 +155,33 @@ public final class S3Command {
     }
 
     static Gateway gateway(ServerSetup setup, S3Config config) {
+        PrintStream out = setup.context().out();
+        return gateway(setup, config, text -> {
+            out.print(text);
+            out.flush();
+        });
+    }
+
+    /**
+     * Returns a gateway for a process that prints its own summary.
+     *
+     * @param instructions receives the lines on which key to use, which must stay out of the log
+     */
+    static Gateway gateway(ServerSetup setup, S3Config config, Consumer<String> instructions) {
+        Function<S3Server, Server> started = gateway -> {
+            setup.protection()
+                    .openUntil(
+                            () -> gateway.firstKey().isEmpty(), setup.context().ticker());
+            instructions.accept(gateway.firstKey()
+                    .map(key -> "S3 is ready. To use it, paste this:\n" + access(key, url(gateway.server(), config)))
+                    .orElseGet(() -> EnvironmentKeys.notice(setup.context().environment())));
+            return gateway.server();
+        };
         return new Gateway(
                 "S3 gateway",
                 ROLE,
-                context -> started(S3Server.start(config, context.files(), context.environment()), config, setup),
-                filers -> context -> started(S3Server.start(config, filers, context.environment()), config, setup));
-    }
-
-    /** Prints a newly generated access key to the terminal, keeping it out of the log. */
-    private static Server started(S3Server gateway, S3Config config, ServerSetup setup) {
-        setup.protection()
-                .openUntil(() -> gateway.firstKey().isEmpty(), setup.context().ticker());
-        PrintStream out = setup.context().out();
-        gateway.firstKey().ifPresent(key -> {
-            out.print("S3 is ready. To use it, paste this:\n" + access(key, url(gateway.server(), config)));
-            out.flush();
-        });
-        return gateway.server();
+                context -> started.apply(S3Server.start(config, context.files(), context.environment())),
+                filers -> context -> started.apply(S3Server.start(config, filers, context.environment())));
     }
 
     static String url(Server gateway, S3Config config) {

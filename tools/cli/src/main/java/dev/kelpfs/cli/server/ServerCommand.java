@@ -125,8 +125,9 @@ public final class ServerCommand {
         Function<Gateway, Component> connect = gateway -> filer.map(gateway::beside)
                 .orElseGet(() -> gateway.connectedTo(DiskServers.metadataServers(settings.filerServer())));
         Optional<S3Config> s3 = settings.s3();
+        AtomicReference<String> s3Login = new AtomicReference<>("");
         AtomicReference<Optional<URI>> url = new AtomicReference<>(Optional.empty());
-        s3.ifPresent(config -> components.add(connect.apply(S3Command.gateway(setup, config))
+        s3.ifPresent(config -> components.add(connect.apply(S3Command.gateway(setup, config, s3Login::set))
                 .onStarted(started -> url.set(Optional.of(URI.create(S3Command.url(started, config)))))));
         components.addAll(FilerCommand.fileGateways(setup, settings.hosts(), connect));
         AtomicReference<String> link = new AtomicReference<>("");
@@ -137,7 +138,7 @@ public final class ServerCommand {
                 components,
                 isS3Secure,
                 settings.storageLocation(),
-                link::get,
+                () -> s3Login.get() + StartMessage.consoleLogin(link.get()),
                 setup.protection()::summary,
                 setup.context().out());
     }

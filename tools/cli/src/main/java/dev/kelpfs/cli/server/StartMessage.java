@@ -1,8 +1,10 @@
 package dev.kelpfs.cli.server;
 
+import dev.kelpfs.cli.logging.Logging;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.serving.Server;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,14 +20,14 @@ final class StartMessage {
 
     private final Map<String, String> addresses = new LinkedHashMap<>();
     private final String dataLocation;
-    private final Supplier<String> link;
+    private final Supplier<String> instructions;
     private final Supplier<String> access;
     private final PrintStream out;
 
-    private StartMessage(String dataLocation, Supplier<String> link, Supplier<String> access, PrintStream out) {
+    private StartMessage(String dataLocation, Supplier<String> instructions, Supplier<String> access, PrintStream out) {
         this.access = access;
         this.dataLocation = dataLocation;
-        this.link = link;
+        this.instructions = instructions;
         this.out = out;
     }
 
@@ -34,17 +36,17 @@ final class StartMessage {
      *
      * @param isS3Secure whether the S3 port, which has separate TLS settings, uses TLS
      * @param dataLocation where data is stored; empty if the process stores no data
-     * @param link the one-time console login link; empty if there is no console
+     * @param instructions the lines on how to log in to S3 and the console
      * @param access describes which ports require credentials; empty to omit that
      */
     static List<Component> after(
             List<Component> components,
             boolean isS3Secure,
             String dataLocation,
-            Supplier<String> link,
+            Supplier<String> instructions,
             Supplier<String> access,
             PrintStream out) {
-        StartMessage message = new StartMessage(dataLocation, link, access, out);
+        StartMessage message = new StartMessage(dataLocation, instructions, access, out);
         List<Component> announced = new ArrayList<>();
         for (int i = 0; i < components.size(); i++) {
             boolean isLast = i == components.size() - 1;
@@ -82,15 +84,21 @@ final class StartMessage {
                 BinaryOperator.minBy(String::compareTo));
     }
 
+    /** Returns the instructions for a one-time login link; empty if there is none. */
+    static String consoleLogin(String link) {
+        return link.isEmpty() ? "" : "To open the console, use this link within ten minutes:\n  " + link + "\n";
+    }
+
+    /** Prints with a single write, so that no log line lands in between. */
     private synchronized void print() {
-        out.println("ready");
-        LABELS.forEach((serverKind, name) -> {
-            if (addresses.containsKey(serverKind)) out.printf("  %-15s%s%n", name, addresses.get(serverKind));
-        });
-        if (!dataLocation.isEmpty()) out.printf("  %-15s%s%n", "data", dataLocation);
-        if (!access.get().isEmpty()) out.printf("  %-15s%s%n", "access", access.get());
-        if (!link.get().isEmpty())
-            out.println("To open the console, use this link within ten minutes:\n  " + link.get());
+        Map<String, String> rows = new LinkedHashMap<>();
+        LABELS.forEach((serverKind, name) -> rows.put(name, addresses.getOrDefault(serverKind, "")));
+        rows.put("data", dataLocation);
+        rows.put("log", Logging.file().map(Path::toString).orElse(""));
+        rows.put("access", access.get());
+        StringBuilder text = new StringBuilder("ready\n");
+        rows.forEach((name, value) -> text.append(value.isEmpty() ? "" : "  %-15s%s\n".formatted(name, value)));
+        out.print(text.append(instructions.get()));
         out.flush();
     }
 
