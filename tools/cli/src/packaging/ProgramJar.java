@@ -55,7 +55,7 @@ final class ProgramJar {
      * every start.
      */
     private static final Pattern NATIVE =
-            Pattern.compile("(META-INF/native/)?lib(rocksdbjni|io_grpc_netty_shaded_netty_tcnative).*");
+            Pattern.compile("(META-INF/native/)?lib(rocksdbjni|(io_grpc_netty_shaded_)?netty_tcnative).*");
 
     /**
      * Matches the Ratis jars, which shade gRPC, Netty and Guava. Masters use Kelp's own Raft transport, so most of that

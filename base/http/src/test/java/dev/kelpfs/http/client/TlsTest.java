@@ -35,6 +35,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.KeyPair;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -47,6 +48,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -180,6 +183,39 @@ class TlsTest {
         CRC32C checksum = new CRC32C();
         checksum.update(bytes);
         return bytes.length + " " + checksum.getValue();
+    }
+
+    /** BoringSSL serves the RSA and EC keys, and the JDK takes over for the Ed25519 key. */
+    @Test
+    void presentsEachReloadedCertificateInBothProtocolVersions() throws Exception {
+        TlsSettings reloadable = tls();
+        HttpServerOptions options = HttpServerOptions.on(
+                        List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
+                .withTls(reloadable.server("volume").http());
+        try (HttpServer server =
+                HttpServer.start(runtime, options, Routes.builder().build())) {
+            for (KeyPair keys : List.of(
+                    TestAuthority.pair("RSA", 2048),
+                    TestAuthority.pair("Ed25519", 255),
+                    TestAuthority.pair("EC", 384),
+                    TestAuthority.pair("EC", 521))) {
+                TestAuthority.Issued issued = AUTHORITY.issue("volume1", keys);
+                files.putAll(Map.of("server.crt", issued.certificate(), "server.key", issued.key()));
+                assertThat(reloadable.refresh()).isEmpty();
+                for (String protocol : List.of("TLSv1.2", "TLSv1.3")) {
+                    SSLContext context =
+                            tls().outgoingHttp().tls().orElseThrow().context();
+                    try (SSLSocket socket =
+                            (SSLSocket) context.getSocketFactory().createSocket("localhost", server.port())) {
+                        socket.setEnabledProtocols(new String[] {protocol});
+                        socket.startHandshake();
+                        assertThat(socket.getSession().getPeerCertificates()[0].getPublicKey())
+                                .as(protocol)
+                                .isEqualTo(keys.getPublic());
+                    }
+                }
+            }
+        }
     }
 
     @Test
