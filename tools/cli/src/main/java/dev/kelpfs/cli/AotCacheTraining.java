@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -97,10 +98,10 @@ public final class AotCacheTraining {
                 "-volume.preStopSeconds=0"));
         try {
             new AotTrainingClient(masters.getFirst()).run();
-            AotTrainingClient.usePaths(filerPort, gatewayPort);
+            AotTrainingClient.usePaths(filerPort);
             AotTrainingLoad.useFiles(new AotTrainingClient(masters.getFirst()));
             AotTrainingLoad.usePaths(filerPort);
-            AotTrainingLoad.usePaths(gatewayPort);
+            new AotTrainingObjects(gatewayPort, InstantSource.system().instant()).run();
         } finally {
             allInOne.stop();
         }
@@ -147,7 +148,12 @@ public final class AotCacheTraining {
 
     /** Creates a context that ignores the environment and configuration files of the user running the build. */
     private static ProcessContext context(Signals signals) {
-        return Main.context(Map.of(), file -> Optional.empty(), signals);
+        Map<String, String> environment = Map.of(
+                "AWS_ACCESS_KEY_ID",
+                AotTrainingObjects.ACCESS_KEY,
+                "AWS_SECRET_ACCESS_KEY",
+                AotTrainingObjects.SECRET_KEY);
+        return Main.context(environment, file -> Optional.empty(), signals);
     }
 
     /** Returns free HTTP ports whose gRPC ports are also free. */

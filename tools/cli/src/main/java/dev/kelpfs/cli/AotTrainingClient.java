@@ -56,29 +56,21 @@ final class AotTrainingClient {
         }
     }
 
-    /** Stores, lists, reads and deletes some files by path, both on the filer and as S3 objects. */
-    static void usePaths(int filerPort, int gatewayPort) throws IOException, InterruptedException {
-        try (TrainingConnection filer = connect(filerPort);
-                TrainingConnection gateway = connect(gatewayPort)) {
-            gateway.call("PUT", "/training", "", "");
+    /** Stores, lists, reads and deletes some files by path. */
+    static void usePaths(int filerPort) throws IOException, InterruptedException {
+        try (TrainingConnection filer = connect(filerPort)) {
             for (int i = 0; i < PATHS; i++) {
-                for (TrainingConnection server : List.of(filer, gateway)) {
-                    server.call(
-                            "PUT",
-                            "/training/" + i,
-                            "Content-Type: application/octet-stream\r\n",
-                            "x".repeat(FILE_BYTES));
-                    server.call("GET", "/training/" + i, "", "");
-                    server.call("DELETE", "/training/" + i, "", "");
-                }
+                filer.call(
+                        "PUT", "/training/" + i, "Content-Type: application/octet-stream\r\n", "x".repeat(FILE_BYTES));
+                filer.call("GET", "/training/" + i, "", "");
+                filer.call("DELETE", "/training/" + i, "", "");
             }
             filer.call("GET", "/", "Accept: application/json\r\n", "");
-            gateway.call("GET", "/training?list-type=2", "", "");
         }
     }
 
     /** Connects to a server that is starting on another thread, retrying until it is listening. */
-    private static TrainingConnection connect(int port) throws IOException, InterruptedException {
+    static TrainingConnection connect(int port) throws IOException, InterruptedException {
         return STARTUP.retry(IOException.class::isInstance, () -> new TrainingConnection(port));
     }
 

@@ -22,7 +22,7 @@ final class AotTrainingLoad {
      * Number of requests per type. It exceeds the launcher's threshold of 7,000 calls for the optimizing compiler, with
      * a margin because compilation lags by a few seconds.
      */
-    private static final int REQUESTS = 12_000;
+    static final int REQUESTS = 12_000;
     /** Time limit per request type. A slow machine collects less profile data but still finishes. */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(40);
 
@@ -38,7 +38,7 @@ final class AotTrainingLoad {
     private AotTrainingLoad() {}
 
     /** One request on the sender's dedicated connection. Each request has a distinct number. */
-    private interface Request {
+    interface Request {
         boolean succeeds(TrainingConnection connection, int number) throws IOException;
     }
 
@@ -56,7 +56,7 @@ final class AotTrainingLoad {
         repeat(port, stored, (volume, number) -> volume.succeeds("GET", file(ids, number), "", ""));
     }
 
-    /** Uploads and reads files by path, either on a filer or as objects in a bucket. */
+    /** Uploads and reads files by path on a filer. */
     static void usePaths(int port) throws InterruptedException, ExecutionException {
         int stored = repeat(port, REQUESTS, (server, number) -> server.succeeds("PUT", path(number), BINARY, CONTENT));
         repeat(port, stored, (server, number) -> server.succeeds("GET", path(number), "", ""));
@@ -85,7 +85,7 @@ final class AotTrainingLoad {
      * @return the lowest request number that was not sent, or the limit if all were sent
      * @throws IllegalStateException if too many requests failed for the profile to be useful
      */
-    private static int repeat(int port, int limit, Request request) throws InterruptedException, ExecutionException {
+    static int repeat(int port, int limit, Request request) throws InterruptedException, ExecutionException {
         Ticker ticker = Ticker.system();
         long start = ticker.nanos();
         AtomicInteger failures = new AtomicInteger();

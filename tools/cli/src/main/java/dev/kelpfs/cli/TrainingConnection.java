@@ -9,20 +9,24 @@ import java.util.Locale;
 
 /** A keep-alive connection for {@link AotCacheTraining}. Supports fixed-length and chunked responses. */
 final class TrainingConnection implements AutoCloseable {
+    static final String HOST = "localhost";
+
     private final Socket socket;
     private final InputStream in;
     private String status = "";
 
     TrainingConnection(int port) throws IOException {
-        socket = new Socket("localhost", port);
+        socket = new Socket(HOST, port);
         socket.setTcpNoDelay(true);
         in = new BufferedInputStream(socket.getInputStream());
     }
 
     String call(String method, String path, String headers, String body) throws IOException {
         byte[] content = body.getBytes(StandardCharsets.ISO_8859_1);
-        String request = method + " " + path + " HTTP/1.1\r\nHost: localhost\r\n" + headers + "Content-Length: "
-                + content.length + "\r\n\r\n" + body;
+        // Signed headers include the host.
+        String host = headers.contains("host:") ? "" : "Host: " + HOST + "\r\n";
+        String request = method + " " + path + " HTTP/1.1\r\n" + host + headers + "Content-Length: " + content.length
+                + "\r\n\r\n" + body;
         socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
         int length = 0;
         boolean chunked = false;
