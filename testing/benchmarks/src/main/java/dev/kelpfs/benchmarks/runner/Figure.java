@@ -61,15 +61,15 @@ public final class Figure {
         return name;
     }
 
-    long failures() {
+    public long failures() {
         return failures;
     }
 
-    double median() {
+    public double median() {
         return median(values.stream().mapToDouble(Double::doubleValue));
     }
 
-    String format(double value) {
+    public String format(double value) {
         return unit.format(value);
     }
 

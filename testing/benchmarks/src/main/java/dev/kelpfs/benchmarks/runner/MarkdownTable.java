@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A Markdown table whose columns also line up in a terminal. Not thread-safe. */
-final class MarkdownTable {
+public final class MarkdownTable {
     private final List<List<String>> rows = new ArrayList<>();
 
     /**
@@ -12,18 +12,18 @@ final class MarkdownTable {
      *
      * @param headers one header per column
      */
-    MarkdownTable(String... headers) {
+    public MarkdownTable(String... headers) {
         rows.add(List.of(headers));
     }
 
     /** Adds a row with one cell per column. */
-    void row(String... cells) {
+    public void row(String... cells) {
         if (cells.length != rows.getFirst().size()) throw new IllegalArgumentException("expected one cell per column");
         rows.add(List.of(cells));
     }
 
     /** Renders the table. */
-    String render() {
+    public String render() {
         int columns = rows.getFirst().size();
         int[] widths = new int[columns];
         for (List<String> row : rows) {

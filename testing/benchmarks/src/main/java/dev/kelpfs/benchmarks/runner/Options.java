@@ -43,9 +43,14 @@ public final class Options {
 
     /** Returns the parts selected with {@code -only}, by default all. */
     public List<String> only(String... parts) {
-        List<String> selected = List.of(text("only", String.join(",", parts)).split(","));
+        return subset("only", parts);
+    }
+
+    /** Returns the parts in a comma-separated option, by default all. */
+    public List<String> subset(String name, String... parts) {
+        List<String> selected = List.of(text(name, String.join(",", parts)).split(","));
         if (List.of(parts).containsAll(selected)) return selected;
-        throw new IllegalArgumentException("-only must be a subset of " + List.of(parts) + ", got " + selected);
+        throw new IllegalArgumentException("-" + name + " must be a subset of " + List.of(parts) + ", got " + selected);
     }
 
     /** Returns an absolute path, or empty if the option is absent. */

@@ -10,6 +10,7 @@ public enum Unit {
     MIB_PER_SECOND("%,.0f MiB/s"),
     GB_PER_SECOND("%.2f GB/s"),
     SECONDS("%.2f s"),
+    SECONDS_PER_GIB("%.2f s/GiB"),
     MILLISECONDS("%.2f ms"),
     MICROSECONDS("%.1f µs"),
     BYTES("%.1f bytes"),

@@ -1,5 +1,6 @@
 package dev.kelpfs.benchmarks.scenarios;
 
+import dev.kelpfs.benchmarks.compare.Comparison;
 import dev.kelpfs.benchmarks.failover.Failover;
 import dev.kelpfs.benchmarks.runner.Options;
 import dev.kelpfs.benchmarks.runner.Runner;
@@ -26,6 +27,7 @@ public final class Bench {
             new Entry("assign", "file id assignment with a million volumes vs. 1,000", 5, 1, Assignments::new),
             new Entry("filer", "small files by path vs. by id", 5, 1, FilerPaths::new),
             new Entry("s3", "objects vs. files by id and vs. MinIO", 5, 1, S3Objects::new),
+            new Entry("compare", "S3 workloads vs. MinIO and SeaweedFS, and the chart", 1, 0, Comparison::new),
             new Entry("recovery", "the retention window, restores and snapshots", 5, 2, RecoveryScenario::new),
             new Entry("mount", "applications on a FUSE mount, WebDAV and SFTP", 3, 1, MountedFiler::new),
             new Entry("failover", "cluster startup, and the outage after a server fails", 30, 0, Failover::new),

@@ -1,14 +1,11 @@
 package dev.kelpfs.benchmarks.scenarios;
 
 import dev.kelpfs.benchmarks.runner.HttpFiles;
-import dev.kelpfs.core.Hashes;
+import dev.kelpfs.core.token.S3Signer;
 import java.net.InetSocketAddress;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -19,38 +16,24 @@ import java.util.TreeMap;
  * <p>Source: docs/protocol/s3.md, Signatures.
  */
 final class PresignedUrls {
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-    private static final String ALGORITHM = "AWS4-HMAC-SHA256";
-    private static final int DATE_DIGITS = 8;
-
     private final String host;
-    private final String time;
-    private final String scope;
+    private final S3Signer signer;
     private final Map<String, String> common;
-    private final byte[] signingKey;
 
     PresignedUrls(InetSocketAddress server, String accessKey, String secretKey, Instant now) {
         host = HttpFiles.hostPort(server);
-        time = TIME.format(now);
-        String date = time.substring(0, DATE_DIGITS);
-        scope = date + "/us-east-1/s3/aws4_request";
+        signer = new S3Signer(accessKey, secretKey, now);
         common = Map.of(
                 "X-Amz-Algorithm",
-                ALGORITHM,
+                S3Signer.ALGORITHM,
                 "X-Amz-Credential",
-                accessKey + "/" + scope,
+                signer.credential(),
                 "X-Amz-Date",
-                time,
+                signer.time(),
                 "X-Amz-Expires",
                 "86400",
                 "X-Amz-SignedHeaders",
                 "host");
-        byte[] key = ("AWS4" + secretKey).getBytes(StandardCharsets.US_ASCII);
-        for (String part : new String[] {date, "us-east-1", "s3", "aws4_request"}) {
-            key = Hashes.hmacSha256(key, part.getBytes(StandardCharsets.US_ASCII));
-        }
-        signingKey = key;
     }
 
     /**
@@ -76,10 +59,7 @@ final class PresignedUrls {
                 .append('=')
                 .append(encode(value)));
         String canonical = method + "\n" + path + "\n" + query + "\nhost:" + host + "\n\nhost\nUNSIGNED-PAYLOAD";
-        String text = ALGORITHM + "\n" + time + "\n" + scope + "\n"
-                + hex(Hashes.sha256().digest(canonical.getBytes(StandardCharsets.US_ASCII)));
-        return path + "?" + query + "&X-Amz-Signature="
-                + hex(Hashes.hmacSha256(signingKey, text.getBytes(StandardCharsets.US_ASCII)));
+        return path + "?" + query + "&X-Amz-Signature=" + signer.signature(canonical);
     }
 
     private static String encode(String value) {
@@ -87,9 +67,5 @@ final class PresignedUrls {
                 .replace("+", "%20")
                 .replace("*", "%2A")
                 .replace("%7E", "~");
-    }
-
-    private static String hex(byte[] bytes) {
-        return HexFormat.of().formatHex(bytes);
     }
 }
