@@ -79,6 +79,8 @@ final class ChunkInputStream extends BulkInputStream {
 
     @Override
     public void close() throws IOException {
+        // A second call would release pooled buffers that belong to another reader by then.
+        if (closed) return;
         closed = true;
         reading.close();
         prefetched.forEach(opening -> opening.stream.thenAccept(ChunkInputStream::abandon));
