@@ -50,7 +50,9 @@
     <module>files/filesystem</module>
     <module>files/filer</module>
     <module>gateways/identity</module>
+    <module>gateways/tables</module>
     <module>gateways/s3</module>
+    <module>gateways/iceberg</module>
     <module>gateways/mount</module>
     <module>gateways/webdav</module>
     <module>gateways/sftp</module>
@@ -127,6 +129,10 @@
     <uplot.version>1.6.30</uplot.version>
     <sshd.version>2.20.1</sshd.version>
     <aws.version>2.57.8</aws.version>
+    <iceberg.version>1.12.0</iceberg.version>
+    <iceberg.httpclient5.version>5.6.4</iceberg.httpclient5.version>
+    <immutables.version>2.10.1</immutables.version>
+    <jackson2.version>2.20.1</jackson2.version>
     <kafka.version>4.4.0</kafka.version>
     <nats.version>2.26.4</nats.version>
     <amqp.version>5.38.0</amqp.version>
@@ -171,6 +177,20 @@
       <dependency><groupId>com.google.apis</groupId><artifactId>google-api-services-storage</artifactId><version>${google-storage.version}</version></dependency>
       <dependency><groupId>com.google.api-client</groupId><artifactId>google-api-client</artifactId><version>${google-client.version}</version></dependency>
       <dependency><groupId>com.google.auth</groupId><artifactId>google-auth-library-oauth2-http</artifactId><version>${google-auth.version}</version></dependency>
+      <dependency>
+        <groupId>org.apache.iceberg</groupId>
+        <artifactId>iceberg-core</artifactId>
+        <version>${iceberg.version}</version>
+        <exclusions>
+          <!-- Only needed by Iceberg's REST client, for Puffin files, and for Avro files with bzip2. -->
+          <exclusion><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId></exclusion>
+          <exclusion><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId></exclusion>
+          <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId><version>${iceberg.version}</version><classifier>tests</classifier><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+      <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-api</artifactId><version>${iceberg.version}</version><classifier>tests</classifier><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+      <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId><version>${immutables.version}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>
       <dependency>
         <groupId>io.nats</groupId>
@@ -260,7 +280,9 @@
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filesystem</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-identity</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-tables</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-s3</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-iceberg</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-mount</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-webdav</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-sftp</artifactId><version>${project.version}</version></dependency>

@@ -38,6 +38,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-sync-kafka</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-sync-brokers</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-remote-clouds</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-iceberg</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-identity</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-s3</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-mount</artifactId></dependency>

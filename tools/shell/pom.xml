@@ -25,6 +25,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-remote</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-identity</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-admin</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-tables</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-sync</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId></dependency>

@@ -31,6 +31,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.slf4j.LoggerFactory;
 
 /**
  * Builds a server: supplies the common facilities, and collects the server's routes, services and components. Confined
@@ -43,7 +44,8 @@ public final class ServerBuilder {
     static final String GRPC = "grpc";
     private static final int MAX_PORT = 65_535;
 
-    private record HttpPort(String name, int port, Routes routes, UnaryOperator<HttpServerOptions> options) {}
+    private record HttpPort(
+            String name, int port, Routes routes, UnaryOperator<HttpServerOptions> options, boolean isRequired) {}
 
     private final String kind;
     private final ServerSettings settings;
@@ -137,6 +139,11 @@ public final class ServerBuilder {
         return address;
     }
 
+    /** Returns whether a port with the given name is open. */
+    public boolean hasPort(String name) {
+        return ports.containsKey(name);
+    }
+
     /** Returns the bound port with the given name. Only valid after {@link #listen} has returned. */
     public int port(String name) {
         return Objects.requireNonNull(ports.get(name), name);
@@ -198,7 +205,7 @@ public final class ServerBuilder {
 
     /** Like {@link #http(Routes)}, but with customized options. */
     public void http(Routes routes, UnaryOperator<HttpServerOptions> options) {
-        httpPorts.add(new HttpPort("", settings.listeners().httpPort(), routes, options));
+        httpPorts.add(new HttpPort("", settings.listeners().httpPort(), routes, options, true));
     }
 
     /**
@@ -207,7 +214,12 @@ public final class ServerBuilder {
      * @param name the port's name for {@link Server#port}
      */
     public void http(String name, int port, Routes routes, UnaryOperator<HttpServerOptions> options) {
-        httpPorts.add(new HttpPort(name, port, routes, options));
+        httpPorts.add(new HttpPort(name, port, routes, options, true));
+    }
+
+    /** Like {@link #http(String, int, Routes, UnaryOperator)}, but only logs a warning if the port cannot be bound. */
+    public void httpIfFree(String name, int port, Routes routes, UnaryOperator<HttpServerOptions> options) {
+        httpPorts.add(new HttpPort(name, port, routes, options, false));
     }
 
     /** Exposes a component to other servers in the process, which look it up by type with {@link Server#offered}. */
@@ -251,7 +263,15 @@ public final class ServerBuilder {
         Listeners listeners = settings.listeners();
         if (hasGrpc) ports.put(GRPC, listenGrpc(listeners));
         for (HttpPort each : httpPorts) {
-            HttpServer http = listenHttp(listeners.bindHost(), each);
+            HttpServer http;
+            try {
+                http = listenHttp(listeners.bindHost(), each);
+            } catch (IOException e) {
+                if (each.isRequired) throw e;
+                LoggerFactory.getLogger(ServerBuilder.class)
+                        .warn("starting without the {}: {}", each.name, e.getMessage());
+                continue;
+            }
             ports.put(each.name, http.port());
             if (!each.name.isEmpty()) continue;
             if (listeners.localSocket().isPresent())

@@ -2,6 +2,7 @@ package dev.kelpfs.namespace;
 
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.TableAttributes;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.wire.filer.Entry;
@@ -173,7 +174,9 @@ final class PathGuard {
      *
      * @throws NamespaceException if the entry is protected
      */
-    void requireRemovable(EntryPath path, Entry entry, LockedTransaction change) throws NamespaceException {
+    void requireRemovable(EntryPath path, Entry entry, LockedTransaction change)
+            throws NamespaceException, IOException {
+        TableGuard.requireRemovable(path, entry, change.entries);
         long now = change.entries.nowSeconds();
         requireChangeable(path, entry, now);
         if (!buckets.isInUpload(path) && ObjectLockRules.protects(entry, now, change.isFromGateway()))
@@ -217,7 +220,7 @@ final class PathGuard {
         Optional<String> bucket = buckets.isBucket(directory) ? Optional.of(directory.name()) : buckets.of(directory);
         return bucket.isPresent()
                 && entries.find(buckets.directory().child(bucket.get()))
-                        .filter(BucketPaths::hasLocks)
+                        .filter(entry -> BucketPaths.hasLocks(entry) || TableAttributes.isTableBucket(entry))
                         .isPresent();
     }
 

@@ -82,6 +82,7 @@ final class Writes {
         if (!options.isSameContent()) {
             guard.requireWritable(path, rule, current, next, change.entries.nowSeconds());
             guard.requireShared(path, shared, next, change.entries.nowSeconds());
+            TableGuard.requireWritable(path, current, shared, next, change.entries);
         }
 
         if (options.durable() || rule.getFsync()) change.steps().syncOnCommit();

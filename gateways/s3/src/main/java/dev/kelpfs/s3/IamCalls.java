@@ -13,7 +13,6 @@ import dev.kelpfs.identity.protocol.ResponseDocument;
 import dev.kelpfs.identity.protocol.Service;
 import dev.kelpfs.s3.monitoring.RequestContext;
 import dev.kelpfs.s3.notification.TopicCalls;
-import dev.kelpfs.s3.protocol.BucketHosts;
 import dev.kelpfs.s3.protocol.ObjectAddress;
 import dev.kelpfs.s3.protocol.QueryParameters;
 import dev.kelpfs.s3.protocol.S3Exception;
@@ -23,9 +22,7 @@ import dev.kelpfs.s3.signature.Authenticator.ServiceSender;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -35,7 +32,7 @@ import java.util.Optional;
  *
  * <p>Source: docs/protocol/iam.md, Calls.
  */
-record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Authorizer access, InstantSource clock) {
+record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Authorizer access) {
     private static final int MAX_BODY_BYTES = 256 << 10;
     /**
      * Maximum body size of an STS call handled on the event loop. Larger calls contain policies, which are too slow to
@@ -88,7 +85,8 @@ record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Auth
             exchange.call(service.code() + ":" + action, signer);
             Call.Signer caller = new Call.Signer(
                     signer.orElse(unsigned), sender.accessKeyId(), sender.sessionToken(), signer.isEmpty() && !isOpen);
-            Call call = new Call(service, action, new CallParameters(parameters), caller, key -> values(request, key));
+            Call call = new Call(
+                    service, action, new CallParameters(parameters), caller, key -> access.values(request, key));
             return response(
                     200, service == Service.SNS ? topics(call, exchange.id()) : api.respond(call, exchange.id()));
         } catch (IamException e) {
@@ -122,17 +120,5 @@ record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Auth
         byte[] body = new BodyInputStream(request.body()).readNBytes(limit + 1);
         if (body.length <= MAX_BODY_BYTES) return body;
         throw IamError.VALIDATION_ERROR.failure("the request body exceeds " + MAX_BODY_BYTES + " bytes");
-    }
-
-    private List<String> values(Request request, String key) {
-        return switch (key) {
-            case "aws:sourceip" -> List.of(BucketHosts.client(request));
-            case "aws:currenttime" -> List.of(clock.instant().toString());
-            case "aws:epochtime" -> List.of(Long.toString(clock.instant().getEpochSecond()));
-            case "aws:securetransport" -> List.of(Boolean.toString(access.isSecure(request)));
-            case "aws:useragent" -> request.header("user-agent").map(List::of).orElse(List.of());
-            case "aws:referer" -> request.header("referer").map(List::of).orElse(List.of());
-            default -> List.of();
-        };
     }
 }

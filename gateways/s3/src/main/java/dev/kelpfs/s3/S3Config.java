@@ -21,6 +21,7 @@ import dev.kelpfs.s3.lifecycle.LifecycleRun;
 import dev.kelpfs.s3.monitoring.AuditSettings;
 import dev.kelpfs.s3.notification.EventTarget;
 import dev.kelpfs.s3.protocol.BucketHosts;
+import dev.kelpfs.s3.table.CatalogSettings;
 import dev.kelpfs.serving.ServerConfig;
 import dev.kelpfs.serving.ServerSettings;
 import dev.kelpfs.serving.TrustedProxies;
@@ -50,6 +51,12 @@ public final class S3Config extends ServerConfig<S3Config> {
 
     /** The buckets to create at startup if missing. */
     public static final Setting<List<String>> BUCKETS = TABLE.value(List.of());
+
+    /** The table buckets to create at startup if missing. */
+    public static final Setting<List<String>> TABLE_BUCKETS = TABLE.value(List.of());
+
+    /** The port of the Iceberg REST catalog; empty for none. */
+    public static final Setting<Optional<CatalogPort>> CATALOG_PORT = TABLE.value(Optional.empty());
 
     /** The targets for bucket events. */
     public static final Setting<EventTarget.Factory> EVENTS = TABLE.value(EventTarget.Factory.NONE);
@@ -91,6 +98,27 @@ public final class S3Config extends ServerConfig<S3Config> {
                     "",
                     "URL that clients use, if a proxy does not forward it; defaults to S3_EXTERNAL_URL"),
             S3Config::signedHost);
+
+    /** The URL that clients use, without a trailing slash; empty if unset. */
+    public static final Setting<String> EXTERNAL_URL = TABLE.of(
+            source -> source.textOrVariable("externalUrl", "S3_EXTERNAL_URL").replaceFirst("/+$", ""));
+
+    public static final Setting<CatalogSettings> CATALOG = TABLE.of(
+            S3Config::catalog,
+            Flag.text(
+                            "iceberg.credentialRole",
+                            "",
+                            "role whose policies further limit the credentials that the Iceberg catalog vends")
+                    .notSecret(),
+            Flag.integer(
+                            "iceberg.credentialDurationSeconds",
+                            3600,
+                            "lifetime of the credentials and tokens that the Iceberg catalog issues")
+                    .notSecret(),
+            Flag.duration(
+                    "iceberg.maintenanceInterval",
+                    "1h",
+                    "time between runs of snapshot expiry and orphan removal on a table; 0 disables them"));
 
     public static final Setting<TrustedProxies> PROXIES = TABLE.flag(
             Flag.text(
@@ -172,6 +200,14 @@ public final class S3Config extends ServerConfig<S3Config> {
      */
     public record Https(TlsSettings settings, int port) {}
 
+    /**
+     * Where the Iceberg REST catalog listens.
+     *
+     * @param port 0 for any free port
+     * @param isRequired whether the gateway fails to start if the port is taken, rather than run without the catalog
+     */
+    public record CatalogPort(int port, boolean isRequired) {}
+
     private S3Config(ServerSettings server, Settings settings) {
         super(server, settings, S3Config::new);
     }
@@ -220,6 +256,16 @@ public final class S3Config extends ServerConfig<S3Config> {
         int defaultPort = "https".equals(parsed.getScheme()) ? 443 : 80;
         return parsed.getHost()
                 + (parsed.getPort() < 0 || parsed.getPort() == defaultPort ? "" : ":" + parsed.getPort());
+    }
+
+    private static CatalogSettings catalog(SettingSource source) {
+        Duration interval = source.duration("iceberg.maintenanceInterval");
+        if (interval.isNegative()) throw source.invalid("iceberg.maintenanceInterval", "must not be negative");
+        return new CatalogSettings(
+                source.text("iceberg.credentialRole"),
+                Duration.ofSeconds(source.integer("iceberg.credentialDurationSeconds", 60, 43_200)),
+                source.environment().getOrDefault("S3TABLES_DEFAULT_BUCKET", ""),
+                interval);
     }
 
     private static IamApi.Access iam(SettingSource source) {

@@ -37,6 +37,7 @@ import dev.kelpfs.s3.signature.Authenticator;
 import dev.kelpfs.s3.signature.Authenticator.Sender;
 import dev.kelpfs.s3.signature.Payload;
 import dev.kelpfs.s3.signature.PresignedHeaders;
+import dev.kelpfs.s3.table.TableGateway;
 import dev.kelpfs.s3.website.WebsiteRequests;
 import dev.kelpfs.serving.AccessControl;
 import dev.kelpfs.serving.LocalClients;
@@ -81,7 +82,8 @@ final class S3Gateway implements BlockingHandler {
             BucketAutoCreator autoCreator,
             ObjectTree objects,
             WebsiteRequests websites,
-            Optional<IamCalls> iam) {}
+            Optional<IamCalls> iam,
+            TableGateway tables) {}
 
     /** Hook that can auto-create a missing bucket before an administrator's upload. */
     @FunctionalInterface
@@ -136,6 +138,7 @@ final class S3Gateway implements BlockingHandler {
     }
 
     private Response handle(Request request, RequestContext exchange, EarlyResponse early) throws Exception {
+        if (TableGateway.isS3Tables(request)) return services.tables.s3Tables(request, exchange);
         Optional<String> website = services.websites.bucket(request);
         ObjectAddress address =
                 website.isPresent() ? new ObjectAddress(website.get(), "") : services.hosts.target(request);
@@ -277,6 +280,11 @@ final class S3Gateway implements BlockingHandler {
     }
 
     private boolean isOpen(Request request) {
+        return isOpen(identities, ports, request);
+    }
+
+    /** Returns whether a request needs no credentials. */
+    static boolean isOpen(StoredIdentities identities, AccessControl ports, Request request) {
         return identities.firstKey().isPresent() && !ports.requiresToken() && LocalClients.isLocal(request);
     }
 }

@@ -93,12 +93,15 @@ import dev.kelpfs.s3.setting.VersioningHandlers;
 import dev.kelpfs.s3.signature.Authenticator;
 import dev.kelpfs.s3.signature.FormSignatures;
 import dev.kelpfs.s3.signature.SignedTargets;
+import dev.kelpfs.s3.table.TableContext;
+import dev.kelpfs.s3.table.TableGateway;
 import dev.kelpfs.s3.website.WebsiteHandlers;
 import dev.kelpfs.s3.website.WebsiteRequests;
 import dev.kelpfs.serving.CertificateRefresh;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerBuilder;
 import dev.kelpfs.serving.ServerEnvironment;
+import dev.kelpfs.tables.TableCatalog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -106,6 +109,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -236,7 +240,7 @@ public final class S3Server implements AutoCloseable {
         Authorizer access = new Authorizer(
                 tree,
                 server.environment().clock(),
-                request -> isSecure(request, config.get(S3Config.HTTPS)),
+                request -> isSecure(server, request, config.get(S3Config.HTTPS)),
                 identities);
         BucketSettings settings = new BucketSettings(tree);
         Topics topics = new Topics(files, identities, server.environment().clock());
@@ -278,6 +282,21 @@ public final class S3Server implements AutoCloseable {
         NotificationStreams streams =
                 new NotificationStreams(settings, files, server.environment().ticker());
         handlers.put(S3Operation.LISTEN_BUCKET_NOTIFICATION, streams::listen);
+        TableGateway tables = new TableGateway(new TableContext(
+                new TableCatalog(
+                        files,
+                        files.buckets(),
+                        server.environment().clock(),
+                        server.environment().random()),
+                tree,
+                encryption,
+                identities,
+                authenticator,
+                access,
+                request -> S3Gateway.isOpen(identities, server.access(), request),
+                request -> CatalogListener.s3Endpoint(server, config, request),
+                config.get(S3Config.CATALOG).resolve(config.get(S3Config.TABLE_BUCKETS)),
+                server.environment().clock()));
         S3Gateway.Services services = new S3Gateway.Services(
                 config.get(S3Config.HOSTS),
                 limits,
@@ -290,7 +309,8 @@ public final class S3Server implements AutoCloseable {
                 config.get(S3Config.CREATES_BUCKETS) ? buckets::createIfMissing : (bucket, owner) -> {},
                 tree,
                 new WebsiteRequests(config.get(S3Config.WEBSITE_HOSTS), tree, access::isSecure),
-                iamCalls(config, files, identities, authenticator, access, topics, server.environment()));
+                iamCalls(config, files, identities, authenticator, access, topics, server.environment()),
+                tables);
         server.addComponent(identities
                 .keyUsage()
                 .startFlushing(server.address().http(), server.environment().ticker()));
@@ -304,7 +324,9 @@ public final class S3Server implements AutoCloseable {
         HEALTH.forEach(path -> routes.get(path, exchange -> exchange.respond(Response.of(200))));
         routes.get("/readyz", EventLoopHandler.blocking(request -> ready(files, probe)));
         for (String bucket : config.get(S3Config.BUCKETS)) buckets.createIfMissing(bucket);
-        listen(server, config, new RequestObserver(server.requestIds(), limits, accessLogs), routes.build());
+        for (String bucket : config.get(S3Config.TABLE_BUCKETS)) tables.createIfMissing(bucket);
+        CatalogListener.startMaintenance(server, config, tables);
+        listen(server, config, tables, new RequestObserver(server.requestIds(), limits, accessLogs), routes.build());
         // Added last so that the notification streams close before the listeners, which wait for open responses.
         server.addComponent(streams);
         // Must follow listen(), which determines the server's address.
@@ -354,18 +376,20 @@ public final class S3Server implements AutoCloseable {
                         S3Operation::kindOf,
                         new ProviderTokens(WebDocuments.online(), environment.clock()))
                 .withLdap(config.get(S3Config.LDAP));
-        return Optional.of(new IamCalls(api, new TopicCalls(topics), authenticator, access, environment.clock()));
+        return Optional.of(new IamCalls(api, new TopicCalls(topics), authenticator, access));
     }
 
-    private static boolean isSecure(Request request, Optional<S3Config.Https> https) {
+    private static boolean isSecure(ServerBuilder server, Request request, Optional<S3Config.Https> https) {
         return BucketHosts.forwarded(request, "x-forwarded-proto")
                 .map("https"::equalsIgnoreCase)
                 .orElseGet(() -> https.filter(own -> own.port() == 0
+                                || CatalogListener.received(server, request)
                                 || own.port() == request.localAddress().getPort())
                         .isPresent());
     }
 
-    private static void listen(ServerBuilder server, S3Config config, RequestObserver observer, Routes routes)
+    private static void listen(
+            ServerBuilder server, S3Config config, TableGateway tables, RequestObserver observer, Routes routes)
             throws IOException {
         Optional<S3Config.Https> https = config.get(S3Config.HTTPS);
         HttpTimeouts timeouts = HttpTimeouts.defaults().withIdle(config.get(S3Config.IDLE_TIMEOUT));
@@ -376,6 +400,7 @@ public final class S3Server implements AutoCloseable {
                 .withAllowedOrigins(origin -> true);
         if (https.isEmpty()) {
             server.http(routes, common);
+            CatalogListener.open(server, config, tables, Optional.empty());
         } else {
             Optional<Tls> tls = server.addComponent(CertificateRefresh.start(
                             https.get().settings(), "s3", server.environment().ticker()))
@@ -384,6 +409,7 @@ public final class S3Server implements AutoCloseable {
                     options -> common.apply(options).withTls(tls);
             if (https.get().port() != 0) server.http("https", https.get().port(), routes, secure);
             server.http(routes, https.get().port() == 0 ? secure : common);
+            CatalogListener.open(server, config, tables, tls);
         }
         server.listen();
     }
@@ -546,6 +572,11 @@ public final class S3Server implements AutoCloseable {
     /** Returns the underlying server, with its ports and lifecycle. */
     public Server server() {
         return server;
+    }
+
+    /** Returns the port of a gateway's Iceberg REST catalog, or empty if it has none. */
+    public static OptionalInt catalogPort(Server gateway) {
+        return gateway.port(CatalogListener.PORT);
     }
 
     /** Returns the key created on first startup, or empty once other identities exist. */

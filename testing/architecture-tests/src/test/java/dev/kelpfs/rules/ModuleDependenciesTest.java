@@ -89,9 +89,14 @@ class ModuleDependenciesTest {
                             "master",
                             "volume")),
             Map.entry("identity", Set.of("core", "wire", "content", "serving", "entry", "fs", "filesystem")),
+            Map.entry("tables", Set.of("core", "wire", "entry", "filerclient", "fs", "filesystem", "identity")),
+            Map.entry(
+                    "iceberg",
+                    Set.of("core", "wire", "http", "entry", "chunks", "fs", "filesystem", "identity", "tables", "s3")),
             Map.entry(
                     "s3",
                     Set.of(
+                            "tables",
                             "repair",
                             "flags",
                             "core",
@@ -161,6 +166,7 @@ class ModuleDependenciesTest {
             Map.entry(
                     "shell",
                     Set.of(
+                            "tables",
                             "admin",
                             "repair",
                             "core",
@@ -177,6 +183,7 @@ class ModuleDependenciesTest {
             Map.entry(
                     "console",
                     Set.of(
+                            "tables",
                             "flags",
                             "core",
                             "wire",

@@ -23,6 +23,7 @@ import dev.kelpfs.shell.remote.RemoteCommands;
 import dev.kelpfs.shell.s3.BucketCommands;
 import dev.kelpfs.shell.s3.EventCommands;
 import dev.kelpfs.shell.s3.LimitCommands;
+import dev.kelpfs.shell.s3.TableCommands;
 import dev.kelpfs.shell.volume.TierCommands;
 import dev.kelpfs.shell.volume.TransferCommands;
 import dev.kelpfs.shell.volume.VolumeCommands;
@@ -56,6 +57,7 @@ final class ShellCommands {
                         RemoteCommands.all(),
                         EcCommands.all(),
                         BucketCommands.all(),
+                        TableCommands.all(),
                         EventCommands.all(),
                         LimitCommands.all(),
                         AccountCommands.all(),

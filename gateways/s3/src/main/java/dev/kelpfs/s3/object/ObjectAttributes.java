@@ -2,6 +2,7 @@ package dev.kelpfs.s3.object;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.content.upload.UserMetadata;
+import dev.kelpfs.entry.TableAttributes;
 import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.s3.acl.AccessControlList;
 import dev.kelpfs.s3.acl.AclRules;
@@ -38,7 +39,7 @@ public final class ObjectAttributes {
     private static final String CHECKSUM_VALUE = "x-seaweedfs-checksum-value";
     private static final String CHECKSUM_TYPE = "x-seaweedfs-checksum-type";
     private static final Set<String> CONTENT_ATTRIBUTES =
-            Set.of(StoredObject.ETAG, CHECKSUM_HEADER, CHECKSUM_VALUE, CHECKSUM_TYPE);
+            Set.of(StoredObject.ETAG, CHECKSUM_HEADER, CHECKSUM_VALUE, CHECKSUM_TYPE, TableAttributes.REFERENCE);
     private static final int MAX_METADATA_BYTES = 2048;
     private static final Set<String> STORAGE_CLASSES = Set.of(
             "STANDARD",

@@ -21,6 +21,7 @@ import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.operation.Permissions;
 import dev.kelpfs.s3.operation.RequestDocument;
 import dev.kelpfs.s3.operation.S3Operation;
+import dev.kelpfs.s3.protocol.BucketHosts;
 import dev.kelpfs.s3.protocol.ObjectAddress;
 import dev.kelpfs.s3.protocol.QueryParameters;
 import dev.kelpfs.s3.protocol.S3Error;
@@ -77,6 +78,19 @@ public final class Authorizer {
         this.objects = objects;
         this.isSecure = isSecure;
         this.clock = clock;
+    }
+
+    /** Returns the values of a lowercase condition key that requests to all services have, or an empty list. */
+    public List<String> values(Request request, String key) {
+        return switch (key) {
+            case "aws:sourceip" -> List.of(BucketHosts.client(request));
+            case "aws:currenttime" -> List.of(clock.instant().toString());
+            case "aws:epochtime" -> List.of(Long.toString(clock.instant().getEpochSecond()));
+            case "aws:securetransport" -> List.of(Boolean.toString(isSecure(request)));
+            case "aws:useragent" -> request.header("user-agent").map(List::of).orElse(List.of());
+            case "aws:referer" -> request.header("referer").map(List::of).orElse(List.of());
+            default -> List.of();
+        };
     }
 
     /** Returns whether a request arrived over TLS. */

@@ -5,6 +5,7 @@ import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.entry.SnapshotPaths;
+import dev.kelpfs.entry.TableAttributes;
 import dev.kelpfs.filesystem.object.KeyLocation;
 import dev.kelpfs.filesystem.object.PlainObjects;
 import dev.kelpfs.filesystem.object.StoredObject;
@@ -163,6 +164,8 @@ public final class BucketHandlers {
         objects.files().change(List.of(path), changes -> {
             // Reread the bucket under the lock, because Object Lock may have been enabled concurrently.
             Entry bucket = changes.find(path).orElseThrow(S3Error.NO_SUCH_BUCKET::failure);
+            if (TableAttributes.isTableBucket(bucket))
+                throw S3Error.ACCESS_DENIED.failure("This is a table bucket, which only DeleteTableBucket deletes.");
             boolean mayHoldObjects = deletesObjects && !bucket.containsExtended(Versioning.LOCK_ATTRIBUTE);
             if (!mayHoldObjects && containsObjects(changes, path)) throw S3Error.BUCKET_NOT_EMPTY.failure();
             if (changes.find(path.child(SnapshotPaths.DIRECTORY))

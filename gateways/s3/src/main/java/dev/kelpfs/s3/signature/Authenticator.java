@@ -140,7 +140,11 @@ public final class Authenticator {
         byte[] key = keys.of(signed.scope(), holder.key().secret());
         CanonicalRequest canonical = new CanonicalRequest(
                 request, CanonicalQuery.of(request.rawQuery(), parameters), signed.headers(), hash);
-        boolean isValid = targets.match(request, isSigned(canonical, signed, key));
+        BiPredicate<String, String> isSigned = isSigned(canonical, signed, key);
+        // For all services but S3, clients encode the path a second time.
+        boolean isValid = targets.match(request, isSigned)
+                || (!signed.scope().service().equals("s3")
+                        && targets.match(request, (host, path) -> isSigned.test(host, UriEncoding.encode(path, true))));
         if (!isValid
                 && parameters.names().stream()
                         .anyMatch(name -> parameters.all(name).size() > 1)) {

@@ -152,7 +152,11 @@ final class CombinedSettings {
     Optional<S3Config> s3() throws StartException {
         if (!flags.isOn("s3")) return Optional.empty();
         List<String> buckets = CommaList.split(setup.flags().textOrVariable("bucket", "S3_BUCKET"));
-        return Optional.of(S3Command.config(setup, otherHosts).with(S3Config.BUCKETS, buckets));
+        return Optional.of(S3Command.config(setup, otherHosts)
+                .with(S3Config.BUCKETS, buckets)
+                .with(
+                        S3Config.TABLE_BUCKETS,
+                        CommaList.split(setup.flags().textOrVariable("tableBucket", "S3_TABLE_BUCKET"))));
     }
 
     /**

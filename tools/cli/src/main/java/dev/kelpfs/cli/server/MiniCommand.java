@@ -120,7 +120,6 @@ public final class MiniCommand {
                 flags.add(text == null ? flag : flag.withDefault(text));
             }
         }
-        flags.add(Flag.text("tableBucket", "", "table bucket").rejected("table buckets"));
         flags.add(PortProtection.FLAG);
         flags.add(Flag.toggle("admin.ui", true, "serve the console"));
         flags.add(Flag.text("admin.master", "", "")

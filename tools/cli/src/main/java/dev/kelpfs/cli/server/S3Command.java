@@ -84,14 +84,8 @@ public final class S3Command {
                 Flag.toggle("allowEmptyFolder", true, "accepted for compatibility")
                         .ignored("option for empty folder handling"),
                 Flag.integer("cacheCapacityMB", 0, "read cache size").ignored("read cache"),
-                Flag.integer("port.iceberg", 8181, "Iceberg catalog port").ignored("table catalogs"),
-                Flag.integer("port.lance", 9101, "Lance catalog port").ignored("table catalogs"),
-                Flag.text("iceberg.credentialRole", "", "role for Iceberg catalog credentials")
-                        .notSecret()
-                        .ignored("table catalogs"),
-                Flag.integer("iceberg.credentialDurationSeconds", 3600, "lifetime of Iceberg catalog credentials")
-                        .notSecret()
-                        .ignored("table catalogs"));
+                Flag.integer("port.iceberg", 8181, "port of the Iceberg REST catalog; 0 disables it"),
+                Flag.integer("port.lance", 9101, "Lance catalog port").ignored("Lance catalog"));
     }
 
     private static List<Component> components(ServerSetup setup) throws StartException {
@@ -107,7 +101,15 @@ public final class S3Command {
     private static S3Config config(SettingSource flags, ServerSettings server) throws StartException {
         return ServerSetup.read(new S3Config(LocalSocketFlag.apply(flags, server, ROLE), identities(flags)), flags)
                 .with(S3Config.ENCRYPTION, encryption(flags))
+                .with(S3Config.CATALOG_PORT, catalogPort(flags))
                 .with(S3Config.EVENTS, new EventQueues(flags.files()));
+    }
+
+    /** Returns the catalog's port. The default may be taken, for example by another server on the same machine. */
+    private static Optional<S3Config.CatalogPort> catalogPort(SettingSource flags) {
+        return flags.optionalPort("port.iceberg").stream()
+                .mapToObj(port -> new S3Config.CatalogPort(port, flags.isGiven("port.iceberg")))
+                .findFirst();
     }
 
     /** Returns the encryption settings. The KMS may also be configured in the identities file, as in SeaweedFS. */

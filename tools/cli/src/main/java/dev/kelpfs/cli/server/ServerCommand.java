@@ -84,6 +84,10 @@ public final class ServerCommand {
                         "the master serves clients only over gRPC; status and health checks stay on HTTP"),
                 Flag.integer("filer.port.public", 0, "additional read-only HTTP port for the filer; 0 for none"),
                 Flag.text("bucket", "", "buckets to create at startup if missing, such as a,b; defaults to S3_BUCKET"),
+                Flag.text(
+                        "tableBucket",
+                        "",
+                        "table buckets to create at startup if missing, such as a,b; defaults to S3_TABLE_BUCKET"),
                 FilerCommand.DURABILITY,
                 DiskServers.FLAG,
                 VolumeCommand.UNTRUSTED_ENDPOINTS));

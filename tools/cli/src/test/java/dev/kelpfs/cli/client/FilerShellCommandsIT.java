@@ -1127,6 +1127,30 @@ class FilerShellCommandsIT {
     }
 
     @Test
+    void tableCommandsManageBucketsNamespacesAndTables() throws Exception {
+        Path policy = Files.writeString(directory.resolve("tables.json"), """
+                {"Statement": [{"Effect": "Deny", "Principal": "*", "Action": "s3tables:DeleteTable", "Resource": "*"}]}""");
+        String table = " -bucket=lake -namespace=shop.eu -name=orders";
+        runOk("s3tables.bucket -create -name=lake; s3tables.namespace -create -bucket=lake -name=shop.eu");
+        runOk("s3tables.table -create -tags=a=1" + table + "; s3tables.table -put-policy -file=" + policy + table);
+        runOk("s3tables.tag -put -tags=b=2" + table + "; s3tables.tag -delete -keys=a" + table);
+
+        assertThat(runOk("s3tables.bucket -list").lines()).containsExactly("lake");
+        assertThat(runOk("s3tables.namespace -list -bucket=lake").lines()).containsExactly("shop", "shop.eu");
+        assertThat(runOk("s3tables.table -get" + table)).contains("bucket/lake/table/shop.eu/orders");
+        assertThat(runOk("s3tables.table -get-policy" + table)).contains("s3tables:DeleteTable");
+        assertThat(runOk("s3tables.tag -list" + table).lines()).containsExactly("b=2");
+        assertThat(cluster.shell("s3tables.namespace -delete -bucket=lake -name=shop.eu")
+                        .err())
+                .contains("is not empty");
+        assertThat(cluster.shell("s3tables.bucket -delete -name=lake").err()).contains("still contains");
+
+        runOk("s3tables.table -delete" + table + "; s3tables.namespace -delete -bucket=lake -name=shop.eu");
+        runOk("s3tables.namespace -delete -bucket=lake -name=shop; s3tables.bucket -delete -name=lake");
+        assertThat(runOk("s3tables.bucket -list")).isEmpty();
+    }
+
+    @Test
     void bucketWithALockedObjectIsNotDeleted() throws Exception {
         runOk("s3.bucket.create -name=vault -withLock");
         store("/buckets/vault/free", new byte[10]);

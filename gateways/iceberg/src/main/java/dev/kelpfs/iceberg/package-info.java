@@ -1,0 +1,5 @@
+/** Serves table buckets with Apache Iceberg. Start at {@link dev.kelpfs.iceberg.IcebergProvider}. */
+@NullMarked
+package dev.kelpfs.iceberg;
+
+import org.jspecify.annotations.NullMarked;

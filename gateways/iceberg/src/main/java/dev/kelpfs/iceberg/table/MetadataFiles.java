@@ -1,0 +1,124 @@
+package dev.kelpfs.iceberg.table;
+
+import dev.kelpfs.chunks.WriteSpec;
+import dev.kelpfs.filesystem.encryption.ObjectKeys;
+import dev.kelpfs.filesystem.object.StoredObject;
+import dev.kelpfs.s3.object.ObjectWriter;
+import dev.kelpfs.s3.protocol.ObjectAddress;
+import dev.kelpfs.s3.table.TableContext;
+import dev.kelpfs.tables.TableException.Reason;
+import dev.kelpfs.tables.TableLocations;
+import dev.kelpfs.wire.filer.Entry;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipException;
+import org.apache.iceberg.TableProperties;
+
+/** Reads and writes the metadata of tables as S3 objects, with the bucket's encryption and quota. Thread-safe. */
+public final class MetadataFiles {
+    private static final int MAX_JSON_BYTES = 128 << 20;
+    private static final String GZIP_SUFFIX = ".gz.metadata.json";
+
+    private final TableContext context;
+    private final ObjectWriter writer;
+
+    public MetadataFiles(TableContext context) {
+        this.context = context;
+        this.writer = new ObjectWriter(context.objects(), context.clock());
+    }
+
+    /** Opens the file at a URL, or returns empty if the bucket has no such file. */
+    Optional<InputStream> open(String bucket, String url) throws IOException {
+        Optional<String> key = TableLocations.keyOf(bucket, url);
+        if (key.isEmpty()) return Optional.empty();
+        Optional<Entry> found = context.catalog().files(bucket).find(key.get());
+        if (found.isEmpty()) return Optional.empty();
+        Entry file = context.objects()
+                .files()
+                .fetch(context.objects().path(new ObjectAddress(bucket, key.get())), found.get());
+        long bytes = new StoredObject(key.get(), file).bytes();
+        return Optional.of(
+                ObjectKeys.isPlain(file)
+                        ? context.objects().files().open(file, 0, bytes)
+                        : context.encryption()
+                                .read(EmptyHttpHeaders.INSTANCE, file)
+                                .open(0, bytes));
+    }
+
+    /**
+     * Reads a metadata file.
+     *
+     * @throws TableException if it is missing or malformed
+     */
+    <T> T read(String bucket, String url, BiFunction<String, String, T> parser) throws IOException {
+        boolean isCompressed = url.endsWith(GZIP_SUFFIX) || url.endsWith(".metadata.json.gz");
+        byte[] json;
+        try (InputStream stored = open(bucket, url)
+                        .orElseThrow(() ->
+                                Reason.NOT_FOUND.failure("Location does not exist in bucket " + bucket + ": " + url));
+                InputStream in = isCompressed ? new GZIPInputStream(stored) : stored) {
+            json = in.readNBytes(MAX_JSON_BYTES + 1);
+        } catch (ZipException e) {
+            throw Reason.INVALID.failure("Invalid metadata file " + url + ": " + e.getMessage());
+        }
+        if (json.length > MAX_JSON_BYTES)
+            throw Reason.INVALID.failure("Invalid metadata file " + url + ": it exceeds " + MAX_JSON_BYTES + " bytes");
+        try {
+            return parser.apply(url, new String(json, StandardCharsets.UTF_8));
+        } catch (RuntimeException e) {
+            throw Reason.INVALID.failure("Invalid metadata file " + url + ": " + e.getMessage());
+        }
+    }
+
+    /**
+     * Stores a new metadata file where the table's properties call for it.
+     *
+     * @param location the table's location
+     * @return the file's key
+     */
+    String write(String bucket, String location, Map<String, String> properties, long version, byte[] json)
+            throws IOException {
+        String directory = TableLocations.requireDirectory(
+                        bucket, properties.getOrDefault(TableProperties.WRITE_METADATA_LOCATION, location))
+                + (properties.containsKey(TableProperties.WRITE_METADATA_LOCATION) ? "" : "/metadata");
+        boolean isCompressed = "gzip".equalsIgnoreCase(properties.get(TableProperties.METADATA_COMPRESSION));
+        String key = String.format(
+                Locale.ROOT,
+                "%s/%05d-%s%s",
+                directory,
+                version,
+                context.catalog().newUuid(),
+                isCompressed ? GZIP_SUFFIX : ".metadata.json");
+        byte[] content = isCompressed ? gzip(json) : json;
+        Entry bucketEntry = context.objects().requireBucket(bucket);
+        writer.write(
+                new ObjectAddress(bucket, key),
+                new ByteArrayInputStream(content),
+                content.length,
+                // The data path compresses JSON, which for a long history would take longer than the rest of a commit.
+                WriteSpec.NOT_COMPRESSED,
+                context.encryption().forObject(EmptyHttpHeaders.INSTANCE, bucketEntry),
+                Map::of,
+                current -> {});
+        return key;
+    }
+
+    private static byte[] gzip(byte[] content) throws IOException {
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(compressed)) {
+            out.write(content);
+        }
+        return compressed.toByteArray();
+    }
+}
