@@ -29,6 +29,7 @@ public final class Bench {
             new Entry("s3", "objects vs. files by id and vs. MinIO", 5, 1, S3Objects::new),
             new Entry("compare", "S3 workloads vs. MinIO and SeaweedFS, and the chart", 1, 0, Comparison::new),
             new Entry("recovery", "the retention window, restores and snapshots", 5, 2, RecoveryScenario::new),
+            new Entry("tables", "Iceberg commits with 1,000 snapshots vs. 10", 5, 1, TableCommits::new),
             new Entry("mount", "applications on a FUSE mount, WebDAV and SFTP", 3, 1, MountedFiler::new),
             new Entry("failover", "cluster startup, and the outage after a server fails", 30, 0, Failover::new),
             Entry.inProcess("storage", "opening a large volume, and group commit", 5, 1, StorageScenario::new),
