@@ -26,6 +26,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filesystem</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-identity</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-s3</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-tables</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-admin</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-repair</artifactId></dependency>

@@ -264,7 +264,8 @@ public final class TableCatalog {
         return tables(namespace, range, limit, table -> table.kind() == kind && table.isIceberg());
     }
 
-    List<TableEntry> tables(NamespaceName namespace, NameRange range, int limit, Predicate<TableEntry> filter)
+    /** Lists the tables and views of a namespace that pass a filter, in name order. */
+    public List<TableEntry> tables(NamespaceName namespace, NameRange range, int limit, Predicate<TableEntry> filter)
             throws IOException {
         List<TableEntry> found = new ArrayList<>();
         files.list(directories.path(namespace), range, entry -> {

@@ -50,6 +50,11 @@ public final class TableLocations {
                         + " characters and without * ? $ % #"));
     }
 
+    /** Returns whether the name of a metadata file says that it is compressed with gzip. */
+    public static boolean isCompressed(String name) {
+        return name.endsWith(".gz.metadata.json") || name.endsWith(".metadata.json.gz");
+    }
+
     public static String url(String bucket, String key) {
         return "s3://" + bucket + "/" + key;
     }

@@ -41,6 +41,9 @@ public final class ConsoleConfig extends ServerConfig<ConsoleConfig> {
             Flag.text("s3.url", "", "public URL of the S3 gateway for links, such as https://s3.example.com"),
             ConsoleConfig::gatewayUrl);
 
+    /** The port of the gateways' Iceberg REST catalog, for connection snippets; 0 if they have none. */
+    public static final Setting<Integer> CATALOG_PORT = TABLE.value(8181);
+
     /** Has no trailing slash. */
     public static final Setting<String> URL_PREFIX = TABLE.flag(
             Flag.text(

@@ -39,6 +39,7 @@ import dev.kelpfs.console.login.LoginLinks;
 import dev.kelpfs.console.login.LoginSessions;
 import dev.kelpfs.console.login.LoginThrottle;
 import dev.kelpfs.console.page.Page;
+import dev.kelpfs.console.table.TablePages;
 import dev.kelpfs.console.user.SessionPages;
 import dev.kelpfs.console.user.UserPages;
 import dev.kelpfs.core.ServerAddress;
@@ -67,6 +68,7 @@ import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerBuilder;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.serving.TrustedProxies;
+import dev.kelpfs.tables.TableCatalog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -216,6 +218,8 @@ public final class ConsoleServer {
         pages.addAll(versions.all());
         pages.addAll(new ObjectPages(storage, endpoint, permissions, versions).all());
         pages.addAll(new BrowserUploads(storage).all());
+        TableCatalog tables = new TableCatalog(files, files.buckets(), environment.clock(), environment.random());
+        pages.addAll(new TablePages(tables, storage, endpoint, config.get(ConsoleConfig.CATALOG_PORT)).all());
         pages.addAll(new RecoveryPages(storage, admin, files.buckets()).all());
         ProviderTokens tokens = new ProviderTokens(WebDocuments.online(), environment.clock());
         IamApi iam = new IamApi(

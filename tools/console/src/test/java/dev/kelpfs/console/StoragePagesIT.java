@@ -4,6 +4,7 @@ import static dev.kelpfs.console.Browser.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
@@ -12,19 +13,31 @@ import dev.kelpfs.core.config.ConfigurationDirectory;
 import dev.kelpfs.core.config.ConfigurationLoader;
 import dev.kelpfs.core.config.KnownKeys;
 import dev.kelpfs.core.config.TextFileReader;
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NewEntries;
+import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.filesystem.local.LocalFileTree;
 import dev.kelpfs.identity.ldap.LdapDirectory;
 import dev.kelpfs.identity.ldap.LdapSection;
 import dev.kelpfs.serving.RecoveryCallers;
 import dev.kelpfs.serving.SecuritySettings;
 import dev.kelpfs.serving.TokenSettings;
+import dev.kelpfs.tables.NamespaceName;
+import dev.kelpfs.tables.TableCatalog;
+import dev.kelpfs.tables.TableKind;
+import dev.kelpfs.tables.TableName;
+import dev.kelpfs.tables.TablePointers;
 import java.io.ByteArrayInputStream;
 import java.net.InetAddress;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
@@ -88,6 +101,43 @@ class StoragePagesIT {
                 .contains("12 objects (60 bytes) deleted.", "1 object (5 bytes)")
                 .doesNotContain("old/");
         assertThat(text(browser.open("events"))).contains("12 objects (60 bytes) deleted from bucket counted");
+    }
+
+    @Test
+    void showsTablesWithSchemaSnapshotsAndConnectionSettings() throws Exception {
+        FileTree files = new LocalFileTree(cluster.files);
+        TableCatalog catalog = new TableCatalog(files, files.buckets(), InstantSource.system(), new Random(1));
+        TableName name = NamespaceName.parse("lake", "shop").table("orders");
+        catalog.createBucket("lake", "admin", Map.of());
+        catalog.createNamespace(name.namespace(), "admin", Map.of());
+        ByteString metadata = ByteString.copyFromUtf8("""
+                {"location": "s3://lake/shop/o", "current-schema-id": 1, "current-snapshot-id": 4711,
+                 "schemas": [{"schema-id": 0, "fields": [{"name": "dropped", "type": "int"}]},
+                             {"schema-id": 1, "fields": [{"name": "price", "type": "long", "required": true}]}],
+                 "snapshots": [{"snapshot-id": 4711, "timestamp-ms": 0, "summary": {"operation": "append", "total-records": "12"}}]}""");
+        EntryPath file = EntryPath.parse(files.buckets() + "/lake/shop/o/1.metadata.json");
+        files.change(List.of(file), changes -> {
+            changes.put(file, NewEntries.inline(metadata, 0644, Instant.now()).build());
+            return file;
+        });
+        catalog.pointers()
+                .commit(List.of(new TablePointers.Update(
+                        name,
+                        TableKind.TABLE,
+                        Optional.empty(),
+                        "s3://lake/shop/o/1.metadata.json",
+                        List.of("shop/o"),
+                        List.of(),
+                        List.of(),
+                        new TablePointers.Attribution("id", "admin", true, Map.of()))));
+
+        assertThat(text(browser.open("tables")))
+                .contains("orders Table 1", "iceberg.rest-catalog.uri=http://127.0.0.1:8181");
+        assertThat(text(browser.open("table?bucket=lake&namespace=shop&name=orders")))
+                .contains("price long yes", "4711 (current)", "append 12")
+                .doesNotContain("dropped");
+        assertThat(browser.open("table?bucket=lake&namespace=shop&name=missing").statusCode())
+                .isEqualTo(404);
     }
 
     @Test

@@ -59,10 +59,10 @@ public final class MetadataFiles {
     /**
      * Reads a metadata file.
      *
-     * @throws TableException if it is missing or malformed
+     * @throws dev.kelpfs.tables.TableException if it is missing or malformed
      */
     <T> T read(String bucket, String url, BiFunction<String, String, T> parser) throws IOException {
-        boolean isCompressed = url.endsWith(GZIP_SUFFIX) || url.endsWith(".metadata.json.gz");
+        boolean isCompressed = TableLocations.isCompressed(url);
         byte[] json;
         try (InputStream stored = open(bucket, url)
                         .orElseThrow(() ->

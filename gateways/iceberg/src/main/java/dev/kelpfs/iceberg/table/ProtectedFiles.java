@@ -29,7 +29,7 @@ record ProtectedFiles(TableCatalog catalog, MetadataFiles files) {
     /**
      * Returns the keys of the files that the new snapshots of a version add.
      *
-     * @throws TableException if a manifest list is outside the table's locations, or a manifest cannot be read
+     * @throws dev.kelpfs.tables.TableException if a manifest list is outside the table's locations, or a manifest cannot be read
      */
     List<String> added(String bucket, Placement placement, Optional<TableMetadata> base, TableMetadata next)
             throws IOException {
@@ -112,7 +112,7 @@ record ProtectedFiles(TableCatalog catalog, MetadataFiles files) {
     /**
      * Removes the keys that a table references from a set, and returns the rest.
      *
-     * @throws TableException if a manifest cannot be read, because it may reference any of them
+     * @throws dev.kelpfs.tables.TableException if a manifest cannot be read, because it may reference any of them
      */
     List<String> unreferenced(LoadedTable table, Set<String> candidates) throws IOException {
         if (candidates.isEmpty()) return List.of();

@@ -61,8 +61,11 @@ public final class AdminCommand {
                             "S3 gateway for bucket operations, such as http://localhost:8333;"
                                     + " if empty, a running weed s3 gateway is used"),
                     Flag.text("filerGroup", "", "filer group").ignored("filer groups in the console"),
-                    Flag.integer("iceberg.port", 8181, "").ignored("tables"),
-                    Flag.integer("lance.port", 9101, "").ignored("tables"))
+                    Flag.integer(
+                            "iceberg.port",
+                            8181,
+                            "port of the gateways' Iceberg REST catalog, for connection snippets; 0 for none"),
+                    Flag.integer("lance.port", 9101, "").ignored("Lance catalog"))
             .flags(ServerSetup.without("ip.bind", ProcessFlags.ALL))
             .runs(new Servers(List.of(), _ -> Set.of(ROLE), AdminCommand::components));
 
@@ -88,6 +91,9 @@ public final class AdminCommand {
                         S3Command.withEnvironment(Identities.NONE, flags),
                         setup.addresses(flags.text("masters").isEmpty() ? "master" : "masters"))
                 .with(ConsoleConfig.GATEWAY, () -> s3)
+                .with(
+                        ConsoleConfig.CATALOG_PORT,
+                        flags.optionalPort("iceberg.port").orElse(0))
                 .with(
                         ConsoleConfig.DIRECTORY,
                         directory.isEmpty() ? Optional.empty() : Optional.of(LocalPath.of(directory)))

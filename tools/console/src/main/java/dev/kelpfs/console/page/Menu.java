@@ -5,6 +5,7 @@ import java.util.List;
 /** The main menu, in display order. A user sees an item if the {@link Page} with its first path is allowed. */
 public enum Menu {
     BUCKETS(Group.STORAGE, "Buckets", Icon.BUCKET, "buckets|bucket|objects|objects-delete|object|versions|deleted"),
+    TABLES(Group.STORAGE, "Tables", Icon.TABLE, "tables|table"),
     OVERVIEW(Group.STORAGE, "Overview", Icon.GAUGE, ""),
     KEYS(Group.STORAGE, "Access keys", Icon.KEY, "keys|key-create|bucket-key-create"),
     USERS(Group.STORAGE, "Users", Icon.USERS, "users|user|groups|group|policies|policy|inline-policy|sessions"),
