@@ -38,8 +38,8 @@ final class MinioArguments {
                 boolean isNext = flag.group(2) == null && !SWITCHES.contains(name) && !rest.isEmpty();
                 String value = isNext ? rest.remove() : Objects.requireNonNullElse(flag.group(2), "");
                 switch (name) {
-                    case "address" -> flags.addAll(listener("s3.port", value));
-                    case "console-address" -> flags.addAll(listener("admin.port", value));
+                    case "address" -> flags.addAll(listener("s3", value));
+                    case "console-address" -> flags.addAll(listener("admin", value));
                     case "certs-dir", "S" ->
                         flags.add("-s3.cert.file=" + value + "/public.crt -s3.key.file=" + value + "/private.key");
                     case "sftp" -> flags.add("-sftp");
@@ -70,10 +70,10 @@ final class MinioArguments {
     }
 
     /** MinIO listens on all addresses if the host is omitted. */
-    private static List<String> listener(String portFlag, String address) {
+    private static List<String> listener(String server, String address) {
         int colon = address.lastIndexOf(':');
         String host = colon <= 0 ? "0.0.0.0" : address.substring(0, colon);
-        return List.of("-ip.bind=" + host, "-" + portFlag + "=" + address.substring(colon + 1));
+        return List.of("-" + server + ".ip.bind=" + host, "-" + server + ".port=" + address.substring(colon + 1));
     }
 
     /** Expands a range such as {@code /disk{1...4}}. */

@@ -38,7 +38,7 @@ class UnresponsiveClusterIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(180);
 
     /**
-     * Arguments for each tool that talks to servers. SILENT is replaced with the address, FILE with a file, and HERE
+     * Arguments for each tool that talks to servers. SILENT is replaced with the address, URL with its URL, FILE with a file, and HERE
      * with its directory.
      */
     private static final Map<String, List<String>> TOOLS = Map.ofEntries(
@@ -53,6 +53,7 @@ class UnresponsiveClusterIT {
             entry("filer.migrate", List.of("-filer=SILENT", "-to=HERE")),
             entry("filer.recover", List.of("-master=SILENT", "-defaultStoreDir=HERE", "-yes")),
             entry("filer.sync.verify", List.of("-a=SILENT", "-b=SILENT")),
+            entry("migrate", List.of("-from=http://localhost:1", "-to=URL", "-timeout=1s")),
             entry("s3.rewrap", List.of("-filer=SILENT")),
             entry("shell", List.of("-master=SILENT")),
             entry("upload", List.of("-master=SILENT", "FILE")),
@@ -163,6 +164,7 @@ class UnresponsiveClusterIT {
         FakeWorld world = needsStore ? new FakeWorld(RealDisk.create()) : new FakeWorld();
         world.textFiles.put(file, store);
         world.in = "volume.list\n";
+        world.environment.putAll(Map.of("MINIO_ROOT_USER", "a", "MINIO_ROOT_PASSWORD", "b"));
         world.textFiles.put(
                 "./replication.toml",
                 "[sink.local]\nenabled = true\ndirectory = \"/\"\n" + "[source.filer]\ngrpcAddress = \"" + address()
@@ -175,6 +177,7 @@ class UnresponsiveClusterIT {
                         Stream.of(command.getKey()),
                         command.getValue().stream()
                                 .map(argument -> argument.replace("SILENT", address() + "." + grpc.getLocalPort())
+                                        .replace("URL", "http://" + address())
                                         .replace("FILE", file)
                                         .replace("HERE", directory.toString())))
                 .toArray(String[]::new);

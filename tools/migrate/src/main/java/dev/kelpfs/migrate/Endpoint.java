@@ -39,18 +39,20 @@ public final class Endpoint implements AutoCloseable {
     private final AwsCredentialsIdentity key;
     private final Ticker ticker;
     private final AwsV4HttpSigner signer = AwsV4HttpSigner.create();
-    private final SdkHttpClient http = UrlConnectionHttpClient.builder()
-            .connectionTimeout(Duration.ofSeconds(10))
-            .socketTimeout(Duration.ofMinutes(2))
-            .build();
+    private final SdkHttpClient http;
 
     /**
      * Creates a client without connecting.
      *
      * @param url the scheme, host and port
+     * @param timeout how long the server may be silent during an attempt
      * @param ticker times the waits between attempts
      */
-    public Endpoint(URI url, String region, String accessKey, String secretKey, Ticker ticker) {
+    public Endpoint(URI url, String region, String accessKey, String secretKey, Duration timeout, Ticker ticker) {
+        this.http = UrlConnectionHttpClient.builder()
+                .connectionTimeout(timeout)
+                .socketTimeout(timeout)
+                .build();
         this.url = url;
         this.region = region;
         this.key = AwsCredentialsIdentity.create(accessKey, secretKey);

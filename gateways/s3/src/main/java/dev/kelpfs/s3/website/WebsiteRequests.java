@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * Serves the requests for {@code BUCKET.DOMAIN}, where the domain is a website domain: index pages, error pages and
  * redirects. Thread-safe.
  *
- * <p>Source: docs/websites.md.
+ * <p>Source: docs/websites.md, Static websites.
  */
 public final class WebsiteRequests {
     private static final String REDIRECT = "x-amz-website-redirect-location";

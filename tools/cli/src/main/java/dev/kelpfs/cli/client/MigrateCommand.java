@@ -22,13 +22,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The {@code weed migrate} command. Source: docs/moving-from-minio.md. */
+/** The {@code weed migrate} command. Source: docs/moving-from-minio.md, Steps. */
 public final class MigrateCommand {
     private static final int MAX_CONCURRENCY = 256;
 
@@ -71,6 +72,7 @@ public final class MigrateCommand {
                                     "name of the key in Kelp's KMS for SSE-KMS objects; if empty, they get SSE-S3")
                             .notSecret(),
                     Flag.integer("concurrency", 8, "number of objects to copy concurrently"),
+                    Flag.duration("timeout", "1m", "how long a server may be silent before a request is repeated"),
                     OutputFormat.FLAG)
             .quiet()
             .runs(ToolRun.of(MigrateCommand::migrate));
@@ -103,11 +105,19 @@ public final class MigrateCommand {
                 invocation.context().clock());
         if (url(flags, "from").equals(url(flags, "to")))
             throw new InvalidArgumentsException("-from and -to are both " + flags.text("to"));
+        Duration timeout = flags.duration("timeout");
+        if (timeout.toSeconds() < 1 || timeout.toHours() > 24)
+            throw new InvalidArgumentsException("-timeout must be between 1s and 24h");
         Ticker ticker = invocation.context().ticker();
         try (Endpoint source = new Endpoint(
-                        url(flags, "from"), flags.text("from.region"), sourceKey.id(), sourceKey.secret(), ticker);
-                Endpoint target =
-                        new Endpoint(url(flags, "to"), "us-east-1", targetKey.id(), targetKey.secret(), ticker)) {
+                        url(flags, "from"),
+                        flags.text("from.region"),
+                        sourceKey.id(),
+                        sourceKey.secret(),
+                        timeout,
+                        ticker);
+                Endpoint target = new Endpoint(
+                        url(flags, "to"), "us-east-1", targetKey.id(), targetKey.secret(), timeout, ticker)) {
             Migration migration = Migration.into(target, options, reporter(invocation, tool, format));
             if (!flags.text("iam").isEmpty()) {
                 try (InputStream archive = Files.newInputStream(LocalPath.of(flags.text("iam")))) {
