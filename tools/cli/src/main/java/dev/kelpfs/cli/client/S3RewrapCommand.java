@@ -52,24 +52,28 @@ public final class S3RewrapCommand {
 
     private S3RewrapCommand() {}
 
+    private static KmsSettings settings(Invocation invocation)
+            throws InvalidArgumentsException, ConfigurationException {
+        return KmsSettings.of(
+                        ConfigurationFiles.of(invocation).load(List.of("security")),
+                        invocation.context().files())
+                .orElseThrow(() ->
+                        new InvalidArgumentsException("no KMS is configured under [kms.providers] in security.toml"));
+    }
+
     private static boolean rewrap(Invocation invocation, ToolRun tool)
             throws IOException, InvalidArgumentsException, ConfigurationException {
 
         List<ServerAddress> filers = ServerAddress.parseList(invocation.flags().text("filer"));
         ClientTls tls = tool.tls();
-        KmsSettings settings = KmsSettings.of(
-                        ConfigurationFiles.of(invocation).load(List.of("security")),
-                        invocation.context().files())
-                .orElseThrow(() ->
-                        new InvalidArgumentsException("no KMS is configured under [kms.providers] in security.toml"));
 
         // The client fails fast if no filer responds; RemoteFileTree would take longer to time out.
         try (FilerClient filer = FilerAccess.connect(invocation, tool, "filer");
                 RpcChannels channels = ClusterAccess.channels(tls);
                 RemoteFileTree files = RemoteFileTree.connectStored(
                         FilerClientOptions.of(filers).withTls(tls), id -> "");
-                KeyManagement service =
-                        KeyManagement.start(settings, invocation.context().ticker())) {
+                KeyManagement service = KeyManagement.start(
+                        settings(invocation), invocation.context().ticker())) {
             String bucket = invocation.flags().text("bucket");
             EntryPath directory = bucket.isEmpty() ? files.buckets() : bucket(files, bucket);
             RewrapJob run = new RewrapJob(
@@ -89,7 +93,8 @@ public final class S3RewrapCommand {
             invocation
                     .context()
                     .out()
-                    .println(run.changed() + " of " + run.objects() + " objects with keys from " + settings.address()
+                    .println(run.changed() + " of " + run.objects() + " objects with keys from "
+                            + settings(invocation).address()
                             + " used an old key version"
                             + (preserved > 0 ? ", as did " + preserved + " in snapshots" : "")
                             + (run.failed() > 0 ? ", " + run.failed() + " failed to rewrap" : ""));
