@@ -118,7 +118,7 @@ final class ChunkInputStream extends BulkInputStream {
         next = null;
         if (extent == null) return null;
         // No chunk is open, so waiting for memory cannot deadlock.
-        ChunkMemory.Reservation reservation = memory.acquire(ChunkContents.memoryFor(extent.chunk()));
+        ChunkMemory.Reservation reservation = memory.acquireRead(ChunkContents.memoryFor(extent.chunk()));
         // Open this chunk before prefetching: a server may limit in-flight reads, and prefetched chunks could hold the
         // entire quota while this read waits for it.
         in = open(extent, reservation);
@@ -131,7 +131,7 @@ final class ChunkInputStream extends BulkInputStream {
             if (next == null) next = extents.next();
             if (next == null) return;
             Extent extent = next;
-            ChunkMemory.Reservation reservation = memory.emptyReservation();
+            ChunkMemory.Reservation reservation = memory.emptyReadReservation();
             if (!reservation.tryGrow(ChunkContents.memoryFor(extent.chunk()))) return;
             prefetched.add(new Opening(
                     extent, CompletableFuture.supplyAsync(() -> openUnchecked(extent, reservation), threads)));

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Limits the memory that all uploads and downloads in a process use for buffering chunks. A quarter is set aside for
  * the small buffers with which uploads begin, so that many slow clients cannot take the memory for whole chunks.
+ * Downloads get half as much again, separately, because a copy reads while it holds the buffer of its upload.
  * Requests are granted in FIFO order. Thread-safe.
  *
  * <p>To prevent deadlocks, a thread must not wait without a timeout for a reservation while holding another.
@@ -26,6 +27,7 @@ public final class ChunkMemory {
 
     private static final int MIN_WRITES = 16;
 
+    private final Pool reads;
     private final Pool writes;
     private final Pool small;
     private final Pool large;
@@ -42,7 +44,7 @@ public final class ChunkMemory {
     /**
      * Creates a memory limit.
      *
-     * @param bytes the limit; a chunk that is larger is buffered alone
+     * @param bytes the limit for uploads; a chunk that is larger is buffered alone
      * @param ticker measures how long an upload has held its buffer
      */
     public ChunkMemory(long bytes, Ticker ticker) {
@@ -50,6 +52,7 @@ public final class ChunkMemory {
         this.small = new Pool(bytes / SMALL_DIVISOR);
         this.large = new Pool(bytes - bytes / SMALL_DIVISOR);
         this.writes = new Pool(Math.max(MIN_WRITES, bytes / BYTES_PER_WRITE) * UNIT_BYTES);
+        this.reads = new Pool(bytes / 2);
         this.ticker = ticker;
     }
 
@@ -131,9 +134,14 @@ public final class ChunkMemory {
         }
     }
 
-    /** Reserves memory, blocking until it is available. A request above the limit is granted all of the memory. */
-    Reservation acquire(long bytes) throws InterruptedIOException {
-        return large.acquire(large.unitsOf(bytes));
+    /** Reserves memory for a download, blocking until it is available. A request above the limit gets all of it. */
+    Reservation acquireRead(long bytes) throws InterruptedIOException {
+        return reads.acquire(reads.unitsOf(bytes));
+    }
+
+    /** Returns an empty reservation for a download. */
+    Reservation emptyReadReservation() {
+        return new Reservation(reads, 0);
     }
 
     /** Blocks until another chunk may be stored. The caller may hold buffers, because running writes wait for no memory. */
@@ -141,7 +149,7 @@ public final class ChunkMemory {
         return writes.acquire(1);
     }
 
-    /** Returns an empty reservation for a whole chunk. */
+    /** Returns an empty reservation for a whole chunk of an upload. */
     Reservation emptyReservation() {
         return new Reservation(large, 0);
     }

@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -23,6 +24,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -167,7 +169,8 @@ class ChunksRoundTripTest {
     void uploadWaitsForMemoryAndKeepsWholeChunks() throws Exception {
         ChunkMemory scarce = new ChunkMemory(1 << 20, () -> 0);
         byte[] content = new Seed(5).bytes(1_000_000);
-        ChunkMemory.Reservation reserved = scarce.acquire(1 << 20);
+        ChunkMemory.Reservation reserved = scarce.emptyReservation();
+        assertThat(reserved.tryGrow(1 << 20)).isTrue();
         Future<WrittenContent> upload = threads.submit(() -> write(scarce, new ByteArrayInputStream(content)));
         while (!reserved.isContended() && !upload.isDone()) Thread.yield();
         reserved.close();
@@ -208,8 +211,9 @@ class ChunksRoundTripTest {
             public synchronized int read(byte[] target, int offset, int length) {
                 if (pos > 100_000 && nanos.getAndSet(5_000_000_000L) == 0) {
                     threads.submit(() -> {
-                        scarce.acquire(1 << 20).close();
-                        return null;
+                        try (ChunkMemory.Reservation waiting = scarce.emptyReservation()) {
+                            return waiting.tryGrow(1 << 20, Duration.ofMinutes(5));
+                        }
                     });
                     while (!scarce.emptyReservation().isContended()) Thread.yield();
                 }
@@ -233,6 +237,20 @@ class ChunksRoundTripTest {
             byte[] prefix = Arrays.copyOf(content, (int) (chunk.getOffset() + chunk.getSize()));
             assertThat(Base64.getDecoder().decode(chunk.getETag())).isEqualTo(Md5.of(prefix));
         }
+    }
+
+    @Test
+    void copyOfEncryptedChunksDoesNotWaitForItsOwnMemory() throws Exception {
+        byte[] content = new Seed(8).bytes(900_000);
+        List<FileChunk> source =
+                write(content, 0, new Format(300_000, "", true, false)).chunks();
+        Future<WrittenContent> copy = threads.submit(() -> {
+            try (InputStream in = reader.open(source, 0, content.length)) {
+                return write(memory, in);
+            }
+        });
+        assertThat(read(copy.get(2, TimeUnit.MINUTES).chunks(), 0, content.length))
+                .isEqualTo(content);
     }
 
     @Test
