@@ -2,6 +2,7 @@ package dev.kelpfs.entry;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.filer.EntryOrBuilder;
 import java.io.IOException;
 
 /**
@@ -17,9 +18,13 @@ public final class EntryCodec {
 
     /** Returns the entry as it would be read back from the store. */
     public static Entry asRead(String name, Entry entry) {
-        boolean isDirectory = (entry.getAttributes().getFileMode() & EntryMode.DIRECTORY) != 0;
+        boolean isDirectory = hasDirectoryMode(entry);
         if (entry.getIsDirectory() == isDirectory && entry.getName().equals(name)) return entry;
         return entry.toBuilder().setName(name).setIsDirectory(isDirectory).build();
+    }
+
+    private static boolean hasDirectoryMode(EntryOrBuilder entry) {
+        return (entry.getAttributes().getFileMode() & EntryMode.DIRECTORY) != 0;
     }
 
     /**
@@ -29,7 +34,8 @@ public final class EntryCodec {
      */
     public static Entry decode(String name, byte[] stored) throws IOException {
         try {
-            return asRead(name, Entry.parseFrom(stored));
+            Entry.Builder entry = Entry.newBuilder().mergeFrom(stored);
+            return entry.setName(name).setIsDirectory(hasDirectoryMode(entry)).build();
         } catch (InvalidProtocolBufferException e) {
             throw new IOException("stored entry \"" + name + "\" is corrupt: " + e.getMessage(), e);
         }

@@ -19,10 +19,10 @@ public enum ChecksumAlgorithm {
     SHA1("Sha1"),
     SHA256("Sha256");
 
-    private final String headerSuffix;
+    private final String header;
 
     ChecksumAlgorithm(String headerSuffix) {
-        this.headerSuffix = headerSuffix;
+        this.header = "X-Amz-Checksum-" + headerSuffix;
     }
 
     /** Computes a checksum incrementally. Not thread-safe. */
@@ -35,7 +35,7 @@ public enum ChecksumAlgorithm {
 
     /** Returns the header name in its stored form, such as {@code X-Amz-Checksum-Crc32}. */
     public String header() {
-        return "X-Amz-Checksum-" + headerSuffix;
+        return header;
     }
 
     /** Returns the XML element name, such as {@code ChecksumCRC32}. */
@@ -50,12 +50,11 @@ public enum ChecksumAlgorithm {
 
     /** Looks up an algorithm by header name, ignoring case. */
     public static Optional<ChecksumAlgorithm> ofHeader(String name) {
-        // Fast path: this is called for every object in a listing, and most have no checksum.
-        return name.isEmpty()
-                ? Optional.empty()
-                : Arrays.stream(values())
-                        .filter(each -> each.header().equalsIgnoreCase(name))
-                        .findFirst();
+        // No stream, because this is called for every object in a listing.
+        for (ChecksumAlgorithm each : values()) {
+            if (each.header.equalsIgnoreCase(name)) return Optional.of(each);
+        }
+        return Optional.empty();
     }
 
     /** Looks up an algorithm by name, ignoring case. */

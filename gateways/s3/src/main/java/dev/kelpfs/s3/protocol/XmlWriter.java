@@ -96,6 +96,8 @@ public final class XmlWriter {
                 default -> out.append("&#x").append(Integer.toHexString(c)).append(';');
             }
         }
-        out.append(text, written, text.length());
+        // A whole string is copied in bulk.
+        if (written == 0) out.append(text);
+        else out.append(text, written, text.length());
     }
 }
