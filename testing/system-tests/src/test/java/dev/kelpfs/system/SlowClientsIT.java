@@ -29,7 +29,7 @@ class SlowClientsIT {
     private static final int CLIENTS = 5000;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long MIB = 1 << 20;
-    /** The launcher's limits: 512 MiB each for heap and direct memory, plus the JVM itself. */
+    /** Below the memory limit of the servers in these tests. */
     private static final long MAX_RESIDENT_BYTES = 1400 * MIB;
 
     private static final long MAX_BUFFER_BYTES = 480 * MIB;

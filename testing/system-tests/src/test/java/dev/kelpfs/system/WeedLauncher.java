@@ -58,6 +58,8 @@ final class WeedLauncher {
         command.addAll(arguments);
         // Skip the warm-up: the tests start hundreds of servers, and none runs long enough to benefit.
         ProcessPlan plan = withFastStartup(ProcessPlan.of(name, directory, command))
+                // A heap of 512 MiB, whatever the size of the machine.
+                .withEnvironment("KELP_MEMORY", "1504m")
                 .withEnvironment("WARMUP", "false")
                 .withEnvironment("VOLUME_WARMUP", "false");
         return dist().map(dist -> plan.withEnvironment(DIST, dist)).orElse(plan);
