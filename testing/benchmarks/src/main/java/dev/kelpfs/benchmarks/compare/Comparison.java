@@ -115,6 +115,10 @@ public final class Comparison implements Scenario {
             String title = setup == Setup.ONE_NODE ? "one node" : "three nodes";
             Figure memory = run.megabytes("peak memory, " + title + ", " + store.title, deployment.peakResidentBytes());
             results.add(Kind.MEMORY, title, store, memory);
+        } catch (IOException e) {
+            // The remaining rows of this store stay empty, and the other stores still run.
+            System.out.println("  " + e.getMessage());
+            run.record(store.title + " aborted, " + setup, Unit.COUNT, 1).addFailures(1);
         }
     }
 

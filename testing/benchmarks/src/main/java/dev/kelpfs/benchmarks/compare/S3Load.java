@@ -21,6 +21,7 @@ import java.util.function.LongPredicate;
 /** Sends the requests of one row to a deployment, and checks the length of each response. */
 final class S3Load {
     private static final int MAX_FAILURES = 100;
+    private static final int FILL_ATTEMPTS = 3;
 
     private final Deployment deployment;
     private final Row row;
@@ -39,8 +40,10 @@ final class S3Load {
 
     /** Stores the objects that a reading row needs. */
     void fill() throws Exception {
-        if (run(Row.Operation.PUT, number -> number < row.objects()).failed > 0)
-            throw new IOException("failed to store the objects for " + row.title());
+        for (int attempt = 0; attempt < FILL_ATTEMPTS; attempt++) {
+            if (run(Row.Operation.PUT, number -> number < row.objects()).failed == 0) return;
+        }
+        throw new IOException("failed to store the objects for " + row.title());
     }
 
     Outcome run(int seconds) throws Exception {
