@@ -47,6 +47,7 @@
         <!-- For Iceberg's client, which needs a newer version than the other tests use. -->
         <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>${iceberg.httpclient5.version}</version><scope>test</scope></dependency>
         <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>software.amazon.awssdk</groupId><artifactId>annotations</artifactId><version>${aws.version}</version><scope>test</scope></dependency>
         <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-aws</artifactId><version>${aws.version}</version><scope>test</scope></dependency>
       </dependencies>
     </profile>
