@@ -20,7 +20,7 @@ class MiniProtectionIT {
     private static final String KEYS = "KELP_LOCAL_KEY_DIR";
 
     @Test
-    void firstUserProtectsEveryPortWhileLocalToolsKeepWorking(TestDirectory directory) throws Exception {
+    void secondKeyProtectsEveryPortWhileLocalToolsKeepWorking(TestDirectory directory) throws Exception {
         try (HttpFiles http = new HttpFiles();
                 PortPair master = PortPair.reserve();
                 PortPair volume = PortPair.reserve();
@@ -50,8 +50,8 @@ class MiniProtectionIT {
                     .isEqualTo(201);
             assertThat(http.get(file).status()).isEqualTo(200);
 
-            assertThat(shell(directory, master, "keys", "s3.user.create -name=anna", 0))
-                    .contains("anna");
+            assertThat(shell(directory, master, "keys", "s3.accesskey.create -user=admin", 0))
+                    .containsIgnoringCase("secret");
             mini.awaitUntil(
                     "the filer requires a token",
                     WeedServer.START_TIMEOUT,

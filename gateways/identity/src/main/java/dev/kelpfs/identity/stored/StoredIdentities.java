@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StoredIdentities implements Supplier<Identities> {
     private static final Logger LOG = LoggerFactory.getLogger(StoredIdentities.class);
-    /** Tag that marks the identity created on first startup. */
+    /** Tag that marks the identity created on first startup. Its value is the id of the generated key. */
     private static final String FIRST_KEY_TAG = "kelp-first-key";
 
     private static final String FIRST_NAME = "admin";
@@ -142,7 +142,7 @@ public final class StoredIdentities implements Supplier<Identities> {
         return state.all;
     }
 
-    /** Returns the key created on first startup, or empty once other identities exist. */
+    /** Returns the key created on first startup, or empty once another identity or key exists. */
     public Optional<AccessKey> firstKey() {
         return state.first;
     }
@@ -248,13 +248,12 @@ public final class StoredIdentities implements Supplier<Identities> {
     public record SignedSession(AccessKey key, String token, Instant expires) {}
 
     private void createFirstIdentity() throws IOException {
+        String id = generator.letters(CredentialGenerator.ID_LENGTH);
         Identity identity = Identity.newBuilder()
                 .setName(FIRST_NAME)
                 .addActions(ActionKind.ADMIN.text())
-                .addCredentials(Credential.newBuilder()
-                        .setAccessKey(generator.letters(CredentialGenerator.ID_LENGTH))
-                        .setSecretKey(generator.secret()))
-                .addTags(UserTag.newBuilder().setKey(FIRST_KEY_TAG).setValue("true"))
+                .addCredentials(Credential.newBuilder().setAccessKey(id).setSecretKey(generator.secret()))
+                .addTags(UserTag.newBuilder().setKey(FIRST_KEY_TAG).setValue(id))
                 .build();
         files.apply(transaction -> {
             // Another gateway may have created the admin identity concurrently.
@@ -271,6 +270,14 @@ public final class StoredIdentities implements Supplier<Identities> {
                                         .build()));
             }
         });
+    }
+
+    private static boolean hasOnlyGeneratedKey(Identity user) {
+        if (user.getCredentialsCount() != 1) return false;
+        // Earlier builds stored "true" instead of the id.
+        List<String> marks = List.of(user.getCredentials(0).getAccessKey(), "true");
+        return user.getTagsList().stream()
+                .anyMatch(tag -> tag.getKey().equals(FIRST_KEY_TAG) && marks.contains(tag.getValue()));
     }
 
     private void reload() {
@@ -306,8 +313,8 @@ public final class StoredIdentities implements Supplier<Identities> {
         List<Identity> users = stored.users().getIdentitiesList();
         boolean onlyFirst = configured.isEmpty()
                 && users.size() == 1
-                && users.getFirst().getTagsList().stream()
-                        .anyMatch(tag -> tag.getKey().equals(FIRST_KEY_TAG));
+                && stored.users().getServiceAccountsCount() == 0
+                && hasOnlyGeneratedKey(users.getFirst());
         long expiry = stored.users().getServiceAccountsList().stream()
                 .mapToLong(ServiceAccount::getExpiration)
                 .filter(seconds -> seconds > now.getEpochSecond())
