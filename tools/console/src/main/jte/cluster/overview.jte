@@ -67,7 +67,7 @@
       @template.part.copy("S3 endpoint", summary.storage().get().endpoint())
       <p class="muted">Region <code>us-east-1</code>, path-style addressing. Clients need an <a href="keys">access key</a>.</p>
     @else
-      <p class="muted">No S3 gateway is available to you. Start one with <code>weed s3</code>, or start the server with <code>-s3</code>.</p>
+      <p class="muted">S3 is unavailable. If the cluster has no gateway, start one with <code>weed s3</code>, or start the server with <code>-s3</code>.</p>
     @endif
   </section>
   @if(summary.disks().isPresent())

@@ -5,12 +5,10 @@ import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.core.tls.TlsSettings;
-import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.rpc.RpcChannels;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * TLS settings for tools, loaded from {@code security.toml}. Source: docs/protocol/configuration.md, TLS between
@@ -38,13 +36,9 @@ public final class ClusterAccess {
             throws ConfigurationException {
         Configuration configuration = ConfigurationFiles.of(invocation).load(List.of("security"));
         configuration.warnings().forEach(onWarning);
-        Stream<String> targets = Stream.of(
-                        servers.stream().map(ServerAddress::http),
-                        invocation.arguments().stream(),
-                        invocation.flags().displayValues().stream().map(FlagValues.Displayed::value))
-                .flatMap(texts -> texts);
+
         return new TlsSettings(
-                        new LocalKeys(invocation.context()).addTo(configuration, targets),
+                        new LocalKeys(invocation.context()).addTo(configuration, invocation, servers),
                         invocation.context().files())
                 .client();
     }

@@ -2,6 +2,7 @@ package dev.kelpfs.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationDirectory;
 import dev.kelpfs.core.config.ConfigurationException;
@@ -9,6 +10,7 @@ import dev.kelpfs.core.config.ConfigurationLoader;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.core.config.TextFileReader;
 import dev.kelpfs.disk.Disk;
+import dev.kelpfs.flags.FlagValues;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -125,12 +127,28 @@ public final class LocalKeys {
     /**
      * Adds the keys to a tool's configuration, if it has none and the tool connects to a port that they protect.
      *
-     * @param targets texts that may contain {@code host:port}, such as flag values and URLs
+     * @param servers servers that the tool connects to besides those on its command line
      */
-    Configuration addTo(Configuration configuration, Stream<String> targets) throws ConfigurationException {
-        return hasAnyKey(configuration) || targets.noneMatch(this::namesProtectedPort)
+    Configuration addTo(Configuration configuration, Invocation invocation, List<ServerAddress> servers)
+            throws ConfigurationException {
+        return hasAnyKey(configuration) || targets(invocation, servers).stream().noneMatch(this::namesProtectedPort)
                 ? configuration
                 : configuration.withDefaults(load(context.files()));
+    }
+
+    /** Returns the texts that contain the tool's addresses. Default addresses count only if the user gave none. */
+    private static List<String> targets(Invocation invocation, List<ServerAddress> servers) {
+        List<FlagValues.Displayed> flags = invocation.flags().displayValues();
+        List<String> given = Stream.of(
+                        servers.stream().map(ServerAddress::http),
+                        invocation.arguments().stream(),
+                        flags.stream()
+                                .filter(flag -> invocation.flags().isExplicitlySet(flag.name()))
+                                .map(FlagValues.Displayed::value))
+                .flatMap(texts -> texts)
+                .filter(ADDRESS.asPredicate())
+                .toList();
+        return given.isEmpty() ? flags.stream().map(FlagValues.Displayed::value).toList() : given;
     }
 
     private boolean namesProtectedPort(String text) {

@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 
@@ -31,9 +31,10 @@ public final class ObjectCounts {
 
     private record Key(String accessKey, Prefix prefix) {}
 
-    private record Counted(Tally tally, long nanos) {
+    /** The result of counting; empty if that failed, usually for lack of permission. */
+    private record Counted(Optional<Tally> tally, long nanos) {
         long requests() {
-            return 1 + tally.objects() / OBJECTS_PER_REQUEST;
+            return 1 + tally.map(Tally::objects).orElse(0L) / OBJECTS_PER_REQUEST;
         }
     }
 
@@ -87,17 +88,22 @@ public final class ObjectCounts {
         long requests = 0;
         for (Prefix prefix : stale) {
             if (requests >= MAX_REQUESTS_PER_PAGE) break;
-            try {
-                Counted counted = new Counted(count(session, prefix), ticker.nanos());
-                cache.put(new Key(session.key().id(), prefix), counted);
-                known.put(prefix, counted);
-                requests += counted.requests();
-            } catch (HttpException e) {
-                known.remove(prefix);
-                requests++;
-            }
+            Counted counted = new Counted(tryCount(session, prefix), ticker.nanos());
+            cache.put(new Key(session.key().id(), prefix), counted);
+            known.put(prefix, counted);
+            requests += counted.requests();
         }
-        return known.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().tally));
+        Map<Prefix, Tally> tallies = new HashMap<>();
+        known.forEach((prefix, counted) -> counted.tally.ifPresent(tally -> tallies.put(prefix, tally)));
+        return tallies;
+    }
+
+    private Optional<Tally> tryCount(LoginSession session, Prefix prefix) {
+        try {
+            return Optional.of(count(session, prefix));
+        } catch (HttpException e) {
+            return Optional.empty();
+        }
     }
 
     private boolean isStale(@Nullable Counted counted) {

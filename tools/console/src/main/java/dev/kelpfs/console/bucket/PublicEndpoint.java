@@ -10,6 +10,14 @@ import java.util.Optional;
  * @param configured the value of {@code -s3.url}
  */
 public record PublicEndpoint(UserStorage storage, Optional<URI> configured) {
+    /**
+     * Returns the URL for client settings. Keys are also used without an S3 gateway, for WebDAV and SFTP. In that case the
+     * result is a placeholder that never resolves, since a client without an endpoint would send the key to Amazon.
+     */
+    public String orPlaceholder(PageContext context) {
+        return configured.isPresent() || storage.hasGateway() ? of(context).toString() : "http://no-s3-gateway.invalid";
+    }
+
     /** Returns the configured URL, or else the gateway's port on the host through which the browser reached the console. */
     public URI of(PageContext context) {
         if (configured.isPresent()) return configured.get();

@@ -65,6 +65,10 @@ public final class UserStorage implements AutoCloseable {
                         503, "no S3 gateway is available; start one with weed s3, or start the server with -s3"));
     }
 
+    public boolean hasGateway() {
+        return gateway.get().isPresent();
+    }
+
     /** Initializes the S3 client, which takes about a second, while the user is viewing the first page. */
     public void warmUp(LoginSession session) {
         try {

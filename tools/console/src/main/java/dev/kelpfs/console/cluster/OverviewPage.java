@@ -77,12 +77,14 @@ public final class OverviewPage {
         Span span = context.parameter("range").equals("day") ? Span.DAY : Span.HOUR;
         List<HistoryRow> rows = history.rows(span);
         // During an outage, waiting for the gateway would hide the page that explains it.
-        boolean isCritical =
-                view.health().problems().stream().anyMatch(problem -> problem.severity() == Problem.Severity.CRITICAL);
+        boolean isOutage = view.failure().isPresent()
+                || view.health().problems().stream()
+                        .anyMatch(problem -> problem.severity() == Problem.Severity.CRITICAL
+                                && problem.check() == Problem.Check.FILERS);
         Summary summary = new Summary(
                 view,
                 SpaceUsage.of(view.topology()),
-                isCritical ? Optional.empty() : storage.apply(context),
+                isOutage ? Optional.empty() : storage.apply(context),
                 cluster.servers().space().filter(space -> space.all() > 0),
                 FillRate.of(history.rows(Span.QUARTER)),
                 openInterfaces.get());

@@ -10,7 +10,6 @@ import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.protocol.ResponseDocument;
 import java.io.IOException;
-import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,17 +56,13 @@ public final class KeyPages {
         } else if (context.session().identity().principal().isUser()) {
             keys.addAll(of(context, UserPages.ownName(context.session())));
         }
-        List<String> buckets =
-                context.session().mayAnywhere("iam:CreateUser") ? storage.bucketNames(context.session()) : List.of();
+        List<String> buckets = context.session().mayAnywhere("iam:CreateUser") && storage.hasGateway()
+                ? storage.bucketNames(context.session())
+                : List.of();
         return context.show(
                 "Access keys",
                 "",
-                TEMPLATES.userKeys(
-                        context.session(),
-                        keys,
-                        next,
-                        buckets,
-                        endpoint.of(context).toString()));
+                TEMPLATES.userKeys(context.session(), keys, next, buckets, endpoint.orPlaceholder(context)));
     }
 
     List<Key> of(PageContext context, String user) throws IOException {
@@ -95,7 +90,7 @@ public final class KeyPages {
     private Response create(PageContext context) throws IOException {
         String user = context.required("user");
         context.audit("access key created for user " + user);
-        return createAndShow(context, user, endpoint.of(context));
+        return createAndShow(context, user);
     }
 
     /** Creates a user that can access one bucket, and a key for it. */
@@ -104,26 +99,26 @@ public final class KeyPages {
         String bucket = context.required("bucket");
         BucketAccess access = BucketAccess.parse(context.required("access"));
         String policy = access.policy(bucket);
-        URI url = endpoint.of(context);
+
         context.audit("user " + user + " created with an access key for bucket " + bucket + ": " + access.title());
         iam.call(context, "CreateUser", "UserName", user);
         try {
             iam.call(context, "PutUserPolicy", "UserName", user, "PolicyName", bucket, "PolicyDocument", policy);
-            return createAndShow(context, user, url);
+            return createAndShow(context, user);
         } catch (HttpException e) {
             throw new HttpException(e.status(), "user " + user + " was created, but has no access key: " + e.reason());
         }
     }
 
     /** Creates a key and shows its secret, which cannot be retrieved later. */
-    private Response createAndShow(PageContext context, String user, URI url) throws IOException {
+    private Response createAndShow(PageContext context, String user) throws IOException {
+        String url = endpoint.orPlaceholder(context);
         ResponseDocument key = iam.call(context, "CreateAccessKey", "UserName", user);
         return context.show(
                 "Access key created for " + user,
                 "",
                 TEMPLATES.userNewKey(
-                        user,
-                        new ClientSettings(url.toString(), key.text("AccessKeyId"), key.text("SecretAccessKey"))));
+                        user, new ClientSettings(url, key.text("AccessKeyId"), key.text("SecretAccessKey"))));
     }
 
     private Response change(PageContext context) throws IOException {
