@@ -10,7 +10,7 @@
 @param boolean mayConfigure
 <section class="card">
   <h2>Volume servers</h2>
-  @template.part.table("Volume servers", "Volume server, Status, Data center / rack, #Volumes, #Used, Disk, Version, -Actions",
+  @template.part.table("Volume servers", "Volume server, Status, Location, #Volumes, #Used, Disk, Version, -Actions",
     down.isEmpty() && online.isEmpty(), "No volume servers are connected.", rows = @`
     @for(ServersPage.Down row : down)
       <tr class="down"><th scope="row">${row.server().server()}</th>

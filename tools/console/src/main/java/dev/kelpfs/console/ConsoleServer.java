@@ -208,7 +208,7 @@ public final class ConsoleServer {
         pages.addAll(new JobPages(jobs, repairs::section).all());
         pages.add(repairs.changes());
         ClusterBucketStats stats = new ClusterBucketStats(cluster, files);
-        BucketPermissions permissions = new BucketPermissions(files);
+        BucketPermissions permissions = new BucketPermissions(files, identities);
         pages.addAll(new BucketPages(storage, stats, permissions, counts, endpoint, openInterfaces).all());
         pages.addAll(new SettingsPage(storage, stats, admin, permissions, openInterfaces).all());
         pages.addAll(new ObjectList(storage, permissions, counts).all());

@@ -330,4 +330,12 @@ class StoragePagesIT {
             }
         }
     }
+
+    @Test
+    void bucketIsPublicIfAnonymousUserMayReadIt() throws Exception {
+        for (String bucket : List.of("shown", "hidden")) browser.send("bucket-create", "name", bucket);
+        browser.send("bucket-key-create", "name", "anonymous", "bucket", "shown", "access", "READ");
+        assertThat(text(browser.open("bucket?name=shown"))).contains("Public The user named anonymous allows access");
+        assertThat(text(browser.open("bucket?name=hidden"))).doesNotContain("anonymous");
+    }
 }

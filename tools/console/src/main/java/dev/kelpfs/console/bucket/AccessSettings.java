@@ -64,14 +64,16 @@ public final class AccessSettings {
         Status status;
         String explanation;
         try {
-            Optional<String> source = publicBy(session, bucket);
+            Optional<String> source = permissions.admitsAnonymous(context, bucket)
+                    ? Optional.of("user named anonymous")
+                    : publicBy(session, bucket);
             status = source.isPresent()
                     ? Status.warning("Public")
                     : open.isEmpty() ? Status.good("Not public") : Status.warning("Open on other ports");
-            explanation = source.map(by -> "The bucket " + by + " allows access without credentials.")
+            explanation = source.map(by -> "The " + by + " allows access without credentials.")
                     .orElse(
                             open.isEmpty()
-                                    ? "Only authorized users can access this bucket."
+                                    ? "Only authorized users can access this bucket, except for objects with a public ACL."
                                     : "Neither the policy nor the ACL makes this bucket public.");
         } catch (HttpException e) {
             if (e.status() != 403) throw e;
@@ -93,18 +95,18 @@ public final class AccessSettings {
                         session.may(Permission.CONFIGURE)));
     }
 
-    /** Returns what makes the bucket public: {@code policy} or {@code ACL}. */
+    /** Returns what makes the bucket public: its policy or its ACL. */
     private Optional<String> publicBy(LoginSession session, String bucket) {
         if (storage.setting(s3 -> s3.getBucketPolicyStatus(
                         of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session))))
                 .filter(found -> found.policyStatus().isPublic())
-                .isPresent()) return Optional.of("policy");
+                .isPresent()) return Optional.of("bucket policy");
         boolean byAcl = storage
                 .call(s3 -> s3.getBucketAcl(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session))))
                 .grants()
                 .stream()
                 .anyMatch(grant -> ALL_USERS.equals(grant.grantee().uri()));
-        return byAcl ? Optional.of("ACL") : Optional.empty();
+        return byAcl ? Optional.of("bucket ACL") : Optional.empty();
     }
 
     Response owner(PageContext context) throws IOException {

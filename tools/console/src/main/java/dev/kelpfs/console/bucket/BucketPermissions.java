@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.identity.ActionKind;
+import dev.kelpfs.identity.Identities;
 import dev.kelpfs.identity.Identity;
 import dev.kelpfs.identity.policy.Policy;
 import dev.kelpfs.identity.policy.Policy.Decision;
@@ -16,12 +17,14 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Predicts whether a user may perform an action on a bucket, so that pages can hide actions that would be denied. The
  * S3 gateway remains authoritative, and also evaluates ACLs.
  */
-public record BucketPermissions(FileTree files) {
+public record BucketPermissions(FileTree files, Supplier<Identities> identities) {
     /** Looks up a bucket's filer entry. */
     @FunctionalInterface
     interface Finder {
@@ -46,20 +49,44 @@ public record BucketPermissions(FileTree files) {
      */
     boolean may(PageContext context, String action, String bucket, String key, Finder finder) {
         Identity identity = context.session().identity();
-        PolicyRequest request = new PolicyRequest(
-                List.of(identity.principal().arn(), identity.account().id()),
-                action,
-                "arn:aws:s3:::" + bucket + (key.isEmpty() ? "" : "/" + key),
-                context::conditionKey);
+        PolicyRequest request = request(identity, context, action, bucket, key);
         Decision own = identity.decide(request);
         if (own != Decision.NONE) return own == Decision.ALLOW;
-        if (identity.isAllowed(S3Operation.kindOf(action).orElse(ActionKind.ADMIN), bucket, key)) return true;
+        if (identity.isAllowed(kind(action), bucket, key)) return true;
         try {
             Optional<Entry> entry = finder.entry();
             return entry.isPresent() && (isOwner(identity, entry.get()) || isAllowedBy(entry.get(), request));
         } catch (IOException e) {
             return true;
         }
+    }
+
+    /** Returns whether the identity for unsigned requests, if there is one, may list, read or write in a bucket. */
+    boolean admitsAnonymous(PageContext context, String bucket) {
+        return identities
+                .get()
+                .anonymous()
+                .filter(anonymous -> Stream.of("s3:ListBucket", "s3:GetObject", "s3:PutObject")
+                        .anyMatch(action -> {
+                            String key = action.equals("s3:ListBucket") ? "" : "x";
+                            Decision decision = anonymous.decide(request(anonymous, context, action, bucket, key));
+                            return decision == Decision.ALLOW
+                                    || (decision == Decision.NONE && anonymous.isAllowed(kind(action), bucket, key));
+                        }))
+                .isPresent();
+    }
+
+    private static PolicyRequest request(
+            Identity identity, PageContext context, String action, String bucket, String key) {
+        return new PolicyRequest(
+                List.of(identity.principal().arn(), identity.account().id()),
+                action,
+                "arn:aws:s3:::" + bucket + (key.isEmpty() ? "" : "/" + key),
+                context::conditionKey);
+    }
+
+    private static ActionKind kind(String action) {
+        return S3Operation.kindOf(action).orElse(ActionKind.ADMIN);
     }
 
     /** Returns the bucket's owner, or an empty string if it has none. */

@@ -4,7 +4,6 @@ import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.core.Caches;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.http.HttpException;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +23,7 @@ public final class ObjectCounts {
     private static final int OBJECTS_PER_REQUEST = 1000;
     private static final int MAX_REQUESTS_PER_PAGE = 30;
     private static final int MAX_CACHED = 20_000;
-    private static final Duration TTL_PER_REQUEST = Duration.ofSeconds(5);
+    private static final int TTL_SECONDS_PER_REQUEST = 5;
 
     /** A prefix of a bucket; empty for the whole bucket. */
     record Prefix(String bucket, String prefix) {}
@@ -108,6 +107,6 @@ public final class ObjectCounts {
 
     private boolean isStale(@Nullable Counted counted) {
         return counted == null
-                || ticker.since(counted.nanos).compareTo(TTL_PER_REQUEST.multipliedBy(counted.requests())) > 0;
+                || ticker.since(counted.nanos).toSeconds() >= TTL_SECONDS_PER_REQUEST * counted.requests();
     }
 }
