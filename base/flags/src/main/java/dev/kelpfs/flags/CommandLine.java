@@ -72,6 +72,8 @@ public final class CommandLine {
         for (Flag flag : table.flags()) {
             String text = environment.get(table.variable(flag));
             if (text == null || values.containsKey(flag.name())) continue;
+            // Kubernetes sets S3_PORT=tcp://10.96.0.33:8333 in every pod if the namespace has a service named s3.
+            if (flag.name().endsWith("port") && text.matches("(tcp|udp|sctp)://.*")) continue;
             try {
                 flag.type().check(text);
             } catch (BadValueException e) {

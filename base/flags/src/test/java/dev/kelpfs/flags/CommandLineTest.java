@@ -200,6 +200,12 @@ class CommandLineTest {
     }
 
     @Test
+    void ignoresKubernetesServiceLinks() {
+        Map<String, String> environment = Map.of("PORT", "tcp://10.96.0.33:8333");
+        assertThat(accepted(read(environment, "")).values().origin("port")).isEqualTo(Origin.DEFAULT);
+    }
+
+    @Test
     void commandLineBeatsEnvironmentBeatsOptionsFileBeatsDefault() {
         String options = "port=3\nsizeMB=3\nshare=0.5\n";
         Map<String, String> environment = Map.of("PORT", "2", "SIZEMB", "2", "OPTIONS", "my.options");
@@ -228,9 +234,9 @@ class CommandLineTest {
 
     @Test
     void rejectsInvalidVariableUnlessOverridden() {
-        Map<String, String> environment = Map.of("PORT", "tcp://10.0.0.1:80");
+        Map<String, String> environment = Map.of("PORT", "eighty");
         assertThat(rejection(read(environment, "")))
-                .isEqualTo("invalid value \"tcp://10.0.0.1:80\" for environment variable port: parse error");
+                .isEqualTo("invalid value \"eighty\" for environment variable port: parse error");
         assertThat(accepted(read(environment, "", "-port=1")).values().integer("port"))
                 .isEqualTo(1);
         assertThat(rejection(read(Map.of("PORT", ""), "")))

@@ -26,6 +26,7 @@ import java.time.InstantSource;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
 
 /**
  * Resources shared by all HTTP servers in a process: event loops, buffers, virtual threads for blocking handlers, and
@@ -74,6 +75,13 @@ public final class HttpRuntime implements AutoCloseable {
      * @param ticker the time source for timeouts and durations
      */
     public static HttpRuntime start(int loopThreads, InstantSource clock, Ticker ticker) {
+        if (!Epoll.isAvailable() && "Linux".equals(System.getProperty("os.name"))) {
+            LoggerFactory.getLogger(HttpRuntime.class)
+                    .warn(
+                            "falling back to the slower NIO transport, because the epoll library could not be loaded from {}: {}",
+                            System.getProperty("java.io.tmpdir"),
+                            String.valueOf(Epoll.unavailabilityCause()));
+        }
         return start(loopThreads, clock, ticker, Epoll.isAvailable());
     }
 

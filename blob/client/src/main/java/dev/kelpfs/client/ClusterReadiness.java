@@ -20,7 +20,11 @@ import java.util.function.Supplier;
 /**
  * Readiness check for file data, which passes if at least one volume server is connected to the masters. If no master
  * responds, it passes as long as a previously known volume server responds, because reads do not need a master.
- * Thread-safe; a call takes at most a few seconds.
+ *
+ * <p>A process with its own volume server first passes once the leader has reached that server. After a restart under a
+ * new IP address, other servers use the old one until their DNS caches expire, and a rolling restart must wait for that.
+ *
+ * <p>Thread-safe; a call takes at most a few seconds.
  */
 public final class ClusterReadiness implements Supplier<Optional<String>> {
     /**
@@ -48,12 +52,26 @@ public final class ClusterReadiness implements Supplier<Optional<String>> {
     @GuardedBy("this")
     private boolean isChecked;
 
+    /** This process's volume server, until the leader has reached it. */
+    @GuardedBy("this")
+    private Optional<ServerAddress> joining;
+
     /**
      * Creates the check.
      *
      * @param masters a client that fails fast ({@link ClientOptions#withSingleAttempt})
      */
     public ClusterReadiness(KelpClient masters, RpcChannels channels, Ticker ticker) {
+        this(masters, channels, ticker, Optional.empty());
+    }
+
+    /**
+     * Creates the check for a process that may have a volume server.
+     *
+     * @param local the address of that volume server
+     */
+    public ClusterReadiness(KelpClient masters, RpcChannels channels, Ticker ticker, Optional<ServerAddress> local) {
+        this.joining = local;
         this.masters = masters;
         this.channels = channels;
         this.ticker = ticker;
@@ -63,11 +81,28 @@ public final class ClusterReadiness implements Supplier<Optional<String>> {
     @Override
     public synchronized Optional<String> get() {
         if (!isChecked || ticker.since(checkedNanos).compareTo(CACHE_TTL) > 0) {
-            problem = check();
+            problem = checkJoined();
+            if (problem.isEmpty()) problem = check();
             checkedNanos = ticker.nanos();
             isChecked = true;
         }
         return problem;
+    }
+
+    @GuardedBy("this")
+    private Optional<String> checkJoined() {
+        if (joining.isEmpty()) return Optional.empty();
+        var ping = dev.kelpfs.wire.master.PingRequest.newBuilder()
+                .setTargetType("volumeServer")
+                .setTarget(joining.get().http())
+                .build();
+        try {
+            masters.callLeader("ping", master -> master.ping(ping));
+            joining = Optional.empty();
+            return Optional.empty();
+        } catch (KelpException e) {
+            return Optional.of("the masters have not reached this process's volume server yet");
+        }
     }
 
     @GuardedBy("this")

@@ -223,7 +223,8 @@ public final class FilerServer {
                 connections,
                 environment.tls().outgoing(),
                 new UnresponsiveServers(environment.ticker())));
-        ClusterReadiness cluster = new ClusterReadiness(members, server.channels(), environment.ticker());
+        ClusterReadiness cluster =
+                new ClusterReadiness(members, server.channels(), environment.ticker(), volumes.map(Server::address));
         Supplier<Optional<String>> readiness = () ->
                 group.map(FilerGroup::diskProblem).orElseGet(store::problem).or(cluster);
         LocalFiles stored = new LocalFiles(

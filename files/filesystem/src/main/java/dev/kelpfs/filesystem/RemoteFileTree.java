@@ -56,7 +56,7 @@ public final class RemoteFileTree extends FilerFiles implements FileTree, AutoCl
     }
 
     /**
-     * Connects to a filer, waiting up to several minutes for one to respond.
+     * Connects to a filer, waiting for up to four times the retry timeout for one to respond.
      *
      * @param readTokens signs read tokens for the volume servers; returns an empty string if there is no key
      * @throws IOException if no filer responds, or if it is not a Kelp filer, since only Kelp supports multi-entry

@@ -43,7 +43,12 @@ public record StatusRoutes(
             return Response.json(200, pretty ? JsonText.indented(json) : json);
         }));
         EventLoopHandler health = exchange -> exchange.respond(Response.of(leaving.getAsBoolean() ? 503 : 200));
-        routes.any(HEALTH, health).any(READINESS, health);
+        routes.any(HEALTH, health).any(READINESS, exchange -> {
+            boolean needsMaster =
+                    exchange.request().parameter("master").orElse("").equals("true");
+            if (needsMaster && master.get().isEmpty()) exchange.respond(Response.of(503));
+            else health.handle(exchange);
+        });
         EventLoopHandler pageHandler = EventLoopHandler.blocking(request -> StatusPage.of(
                 store.report(), master.get().map(ServerAddress::toString).orElse(""), rejection.get()));
         routes.get(PAGE, exchange -> (page.getAsBoolean() ? pageHandler : disabledPageHandler).handle(exchange));

@@ -32,8 +32,11 @@ final class JulBridge extends Handler {
     public void publish(LogRecord record) {
         String name = record.getLoggerName() == null ? "java" : record.getLoggerName();
         if (LoggerFactory.getLogger(name) instanceof LocationAwareLogger logger) {
-            logger.log(
-                    null, CALLER_BOUNDARY, levelOf(record), formatter.formatMessage(record), null, record.getThrown());
+            String message = formatter.formatMessage(record);
+            // gRPC puts a whole stack trace into its message about a name that does not resolve.
+            if (name.startsWith("io.grpc."))
+                message = message.lines().findFirst().orElse("");
+            logger.log(null, CALLER_BOUNDARY, levelOf(record), message, null, record.getThrown());
         }
     }
 

@@ -8,6 +8,7 @@ import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.logging.Severity;
 import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.filer.cluster.Cluster;
+import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.http.HttpRuntime;
@@ -43,6 +44,7 @@ final class ServerProcess implements AutoCloseable {
 
     private static final int RPC_LOOPS = 2;
     private static final Duration STOP_POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration FILER_TIMEOUT = Duration.ofMinutes(10);
 
     private static final Pattern FLAG = Pattern.compile("(?<![\\w./-])-([a-zA-Z][\\w.]*\\w)");
 
@@ -184,12 +186,34 @@ final class ServerProcess implements AutoCloseable {
                 return;
             }
             try {
-                if (!awaitMetadata()) return;
-                next.start();
+                if (!awaitMetadata() || !startOnceFilerResponds(next)) return;
             } catch (IOException | IllegalArgumentException failure) {
                 throw startFailure(next.component(), failure);
             }
         }
+    }
+
+    /**
+     * Starts a component. A gateway waits for its filers, which may be starting too, and whose names may not resolve yet.
+     *
+     * @return false if a stop was requested first
+     */
+    private boolean startOnceFilerResponds(RunningComponent component) throws IOException {
+        long startNanos = context.ticker().nanos();
+        try {
+            do {
+                try {
+                    component.start();
+                    return true;
+                } catch (FilerException e) {
+                    boolean isOverdue = context.ticker().since(startNanos).compareTo(FILER_TIMEOUT) > 0;
+                    if (e.reason() != FilerException.Reason.UNREACHABLE || isOverdue) throw e;
+                }
+            } while (!context.signals().awaitStop(STOP_POLL_INTERVAL));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
     }
 
     /**
