@@ -1,23 +1,56 @@
-# Builds Kelp and its image. From the root of a checkout: docker build -f container/Dockerfile -t kelp .
-FROM maven:3.9-eclipse-temurin-25 AS build
+# Builds Kelp's image; see docs/container.md. From the root of a checkout:
+#   docker build -f container/Dockerfile -t kelp .
+
+# The stage or image that has a build of Kelp in /dist.
+ARG DIST=compiled
+
+# The jars are the same for all platforms, so they are never compiled under emulation.
+FROM --platform=$BUILDPLATFORM maven:3.9-eclipse-temurin-25 AS compiled
 WORKDIR /src
 COPY . .
-RUN mvn -B -ntp -pl :kelp-cli -am -Dmaven.test.skip=true package
+RUN mvn -B -ntp -pl :kelp-cli -am -Dmaven.test.skip=true package && mv tools/cli/target/dist /dist
 
-FROM eclipse-temurin:25-jre
-COPY weed /opt/kelp/weed
-COPY launcher /opt/kelp/launcher
-COPY --from=build /src/tools/cli/target/dist /opt/kelp/dist
-ENV KELP_DIST=/opt/kelp/dist
-# These caches halve startup time. A command that prints its usage exits with 2.
-RUN ln -s /opt/kelp/weed /usr/local/bin/weed \
- && KELP_AOT="make" weed version \
- && { KELP_AOT="make" weed server -h || [ $? = 2 ]; } >/dev/null 2>&1 \
- && mkdir -p /data && chown 1000:1000 /data
+# hadolint ignore=DL3006
+FROM ${DIST} AS dist
+
+FROM debian:12-slim AS system
+COPY container/root-filesystem /usr/local/bin/
+RUN root-filesystem /system
+
+FROM eclipse-temurin:25-jdk AS program
+COPY tools/cli/src/packaging/runtime /usr/local/bin/
+RUN runtime "$JAVA_HOME" /opt/kelp/runtime
+WORKDIR /opt/kelp
+COPY weed LICENSE NOTICE ./
+COPY launcher launcher
+COPY --from=dist /dist/lib lib
+# Adapters are machine code for the builder's CPU, so they must stay out of the startup caches.
+RUN case $(uname -m) in aarch64) other='*linux64* *x86_64*' ;; *) other='*aarch*' ;; esac \
+ && set -f && for pattern in '*musl*' '*osx*' $other; do find lib/native -name "$pattern" -delete; done \
+ && printf '\n-XX:-AOTAdapterCaching\n' >>launcher/jvm.options
+
+FROM scratch
+COPY --from=system /system /
+COPY --from=program /opt/kelp /opt/kelp
+ENV PATH=/usr/local/bin:/usr/bin:/bin HOME=/data LANG=C.UTF-8 KELP_LOCAL_KEY_DIR=/data/.keys
+# The commands that get a startup cache, one of each kind. "version server" also covers servers, for 110 MB more.
+ARG STARTUP_CACHES=version
+RUN for command in $STARTUP_CACHES; do KELP_AOT="make" weed "$command" -h >/dev/null 2>&1; done; \
+    weed version && rm -rf /data/.[a-z]* /tmp/*
 COPY container/filer.toml /etc/seaweedfs/filer.toml
-COPY --chmod=755 container/entrypoint.sh /entrypoint.sh
-VOLUME /data
-# Master, volume server, filer, S3 and WebDAV; each gRPC port is the HTTP port + 10000.
-EXPOSE 9333 19333 8080 18080 8888 18888 8333 18333 7333
+COPY container/entrypoint.sh container/healthcheck /
+
+ARG VERSION=unreleased
+ARG REVISION=unknown
+LABEL org.opencontainers.image.title="Kelp" \
+      org.opencontainers.image.description="A distributed object store and file system" \
+      org.opencontainers.image.licenses="Apache-2.0" \
+      org.opencontainers.image.version="$VERSION" \
+      org.opencontainers.image.revision="$REVISION"
+USER 1000:1000
+WORKDIR /data
+VOLUME ["/data", "/tmp"]
+# S3 and the console. The other servers' ports are listed in docs/container.md.
+EXPOSE 8333 23646
+HEALTHCHECK --interval=10s --timeout=5s --start-period=60s CMD ["/healthcheck"]
 ENTRYPOINT ["/entrypoint.sh"]
-CMD ["mini", "-dir=/data"]

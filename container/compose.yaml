@@ -1,34 +1,44 @@
-# A master, a volume server, a filer and an S3 gateway in separate containers.
-#   docker build -f container/Dockerfile -t kelp . && docker compose -f container/compose.yaml up
-# Change the S3 access key set here.
+# A master, a volume server, a filer and an S3 gateway in separate containers. Only S3 is published.
+#   docker build -f container/Dockerfile -t kelp .
+#   export AWS_ACCESS_KEY_ID=… AWS_SECRET_ACCESS_KEY=… KELP_CLUSTER_KEY=$(openssl rand -hex 20)
+#   docker compose -f container/compose.yaml up
 version: "3.9"
+
+x-cluster-keys: &cluster-keys
+  WEED_JWT_SIGNING_KEY: ${KELP_CLUSTER_KEY:?choose a random key for traffic between the servers}
+  WEED_JWT_SIGNING_READ_KEY: ${KELP_CLUSTER_KEY}
+  WEED_JWT_FILER_SIGNING_KEY: ${KELP_CLUSTER_KEY}
+  WEED_JWT_FILER_SIGNING_READ_KEY: ${KELP_CLUSTER_KEY}
+  WEED_GUARD_REQUIRE_TOKEN: "true"
+
+x-server: &server
+  image: kelp
+  read_only: true
+  cap_drop: [ALL]
+  restart: unless-stopped
+  environment: *cluster-keys
 
 services:
   master:
-    image: kelp
+    <<: *server
     command: master -ip=master -ip.bind=0.0.0.0 -metricsPort=9324
-    ports: ["9333:9333", "19333:19333"]
     volumes: ["master:/data"]
   volume:
-    image: kelp
+    <<: *server
     command: volume -ip=volume -ip.bind=0.0.0.0 -master=master:9333 -metricsPort=9325
-    ports: ["8080:8080", "18080:18080"]
     volumes: ["volume:/data"]
-    depends_on: [master]
   filer:
-    image: kelp
+    <<: *server
     command: filer -ip=filer -ip.bind=0.0.0.0 -master=master:9333 -metricsPort=9326
-    ports: ["8888:8888", "18888:18888"]
     volumes: ["filer:/data"]
-    depends_on: [master, volume]
   s3:
-    image: kelp
+    <<: *server
     command: s3 -ip.bind=0.0.0.0 -filer=filer:8888 -metricsPort=9327
     environment:
-      AWS_ACCESS_KEY_ID: ${AWS_ACCESS_KEY_ID:-kelp}
-      AWS_SECRET_ACCESS_KEY: ${AWS_SECRET_ACCESS_KEY:-change-me}
+      <<: *cluster-keys
+      AWS_ACCESS_KEY_ID: ${AWS_ACCESS_KEY_ID:?choose an S3 access key}
+      AWS_SECRET_ACCESS_KEY: ${AWS_SECRET_ACCESS_KEY:?choose its secret}
     ports: ["8333:8333"]
-    depends_on: [filer]
 
 volumes:
   master:

@@ -2,12 +2,6 @@
 # Starts a Kelp component in a container: the first argument selects it, the rest are its flags. Data is in /data.
 set -eu
 
-if [ "$(id -u)" = 0 ]; then
-    # Servers do not need root. Volumes created by another image may be owned by a different user.
-    [ "$(stat -c %u:%g /data)" = 1000:1000 ] || chown -R 1000:1000 /data
-    exec setpriv --reuid=1000 --regid=1000 --clear-groups "$0" "$@"
-fi
-
 # Tests whether a flag is among the arguments: has -max "$@"
 has() {
     flag=$1
@@ -18,8 +12,10 @@ has() {
     return 1
 }
 
-part=${1:-mini}
-[ $# = 0 ] || shift
+# Without arguments, only S3 and the console are reachable from outside. Both require authentication.
+[ $# != 0 ] || set -- mini -protect=on -ip=localhost -s3.ip.bind=0.0.0.0 -admin.ip.bind=0.0.0.0
+part=$1
+shift
 case $part in
     master) exec weed -logtostderr=true master -mdir=/data -volumeSizeLimitMB=1024 "$@" ;;
     volume)

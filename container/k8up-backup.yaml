@@ -1,12 +1,13 @@
-# Nightly K8up backup of a namespace's volumes to a Kelp bucket. "kelp-s3" is the gateway's service.
+# Nightly K8up backup of a namespace's volumes to a Kelp bucket. "kelp-s3" is the Service of a Helm release named kelp;
+# from another namespace, use kelp-s3.NAMESPACE. docs/kubernetes.md shows how to declare the bucket and the user.
 apiVersion: v1
 kind: Secret
 metadata:
   name: kelp-backup
 type: Opaque
 stringData:
-  accessKey: kelp
-  secretKey: change-me
+  access_key_id: kelp
+  secret_access_key: change-me
   # Encrypts the backups. They cannot be restored without it, so keep a copy elsewhere.
   repositoryPassword: change-me-too
 ---
@@ -24,10 +25,10 @@ spec:
       bucket: backups
       accessKeyIDSecretRef:
         name: kelp-backup
-        key: accessKey
+        key: access_key_id
       secretAccessKeySecretRef:
         name: kelp-backup
-        key: secretKey
+        key: secret_access_key
   backup:
     schedule: "@daily-random"
     failedJobsHistoryLimit: 2

@@ -18,7 +18,7 @@ spec:
       bucket: backups
       accessKeyIDSecretRef:
         name: kelp-backup
-        key: accessKey
+        key: access_key_id
       secretAccessKeySecretRef:
         name: kelp-backup
-        key: secretKey
+        key: secret_access_key

@@ -1,7 +1,6 @@
 package dev.kelpfs.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.flags.CommandLine;
@@ -34,23 +33,13 @@ class ContainerTest {
     static void setUp() throws IOException {
         Path weed = Files.writeString(
                 binDirectory.resolve("weed"), "#!/bin/sh\necho \"$*\"\ncase $* in shell*) cat ;; esac\n");
-        // Use a copy, because other users may not have access to the source directory.
-        Path script = Files.copy(SCRIPT, binDirectory.resolve("entrypoint.sh"));
-        for (Path each : List.of(binDirectory, weed, script))
-            Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.setPosixFilePermissions(weed, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
-    /** Runs the entry point as a non-root user; as root, the script would change the owner of /data. */
     private static String run(String arguments, Map<String, String> environment)
             throws IOException, InterruptedException {
-        boolean isRoot = System.getProperty("user.name").equals("root");
-        assumeTrue(
-                !isRoot || Files.isExecutable(Path.of("/usr/bin/setpriv")),
-                "running as root requires setpriv (util-linux)");
-        List<String> command =
-                new ArrayList<>(isRoot ? List.of("setpriv", "--reuid=65534", "--clear-groups") : List.of());
-        command.addAll(List.of("sh", binDirectory.resolve("entrypoint.sh").toString()));
-        command.addAll(Arrays.asList(arguments.split(" ")));
+        List<String> command = new ArrayList<>(List.of("sh", SCRIPT.toString()));
+        if (!arguments.isEmpty()) command.addAll(Arrays.asList(arguments.split(" ")));
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(binDirectory.toFile()).redirectErrorStream(true);
         builder.environment().put("PATH", binDirectory + ":" + System.getenv("PATH"));
@@ -73,6 +62,7 @@ class ContainerTest {
                 "server -volume.max=7         | server -dir=/data -master.volumeSizeLimitMB=1024 -volume.max=7",
                 "filer -master=m:9333         | filer -master=m:9333",
                 "mini                         | mini -ip.bind=0.0.0.0 -dir=/data",
+                "''                           | mini -dir=/data -protect=on -ip=localhost -s3.ip.bind=0.0.0.0 -admin.ip.bind=0.0.0.0",
                 "mini -dir=/other             | mini -ip.bind=0.0.0.0 -dir=/other",
                 "s3 -filer=f:8888             | s3 -domainName= -key.file= -cert.file= -filer=f:8888"
             })
