@@ -64,6 +64,7 @@
     <module>tools/shell</module>
     <module>tools/console</module>
     <module>tools/migrate</module>
+    <module>tools/csi</module>
     <module>tools/cli</module>
     <module>sdk/cluster</module>
     <module>sdk/embedded</module>
@@ -284,6 +285,7 @@
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-s3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-iceberg</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-mount</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-csi</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-webdav</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-sftp</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-sync</artifactId><version>${project.version}</version></dependency>

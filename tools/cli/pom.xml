@@ -50,6 +50,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-shell</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-console</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-migrate</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-csi</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <!-- Optional at run time, and left out of the embedded server: without it, HTTPS uses the JDK. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId><scope>runtime</scope></dependency>

@@ -170,6 +170,7 @@ enum RpcPermissions {
               Modify large
               Store large
               Assign
+              Quota
               Create large
               Rename large
               Transact large

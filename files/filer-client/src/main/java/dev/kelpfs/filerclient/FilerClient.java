@@ -45,6 +45,8 @@ import dev.kelpfs.wire.kelp.DirectoryVersionsRequest;
 import dev.kelpfs.wire.kelp.FileLockRequest;
 import dev.kelpfs.wire.kelp.KeyRange;
 import dev.kelpfs.wire.kelp.KeysRequest;
+import dev.kelpfs.wire.kelp.QuotaRequest;
+import dev.kelpfs.wire.kelp.QuotaUsage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -226,6 +228,18 @@ public final class FilerClient implements AutoCloseable {
                 (filer, address) -> entries(filer.withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS))
                         .versions(request)
                         .getVersionsList());
+    }
+
+    /** Like {@link #statistics()}, but with the quota and size of the bucket that is or contains a path, if it has a quota. Requires a Kelp filer. */
+    public StatisticsResponse statistics(String path) throws FilerException {
+        QuotaRequest request = QuotaRequest.newBuilder().setPath(path).build();
+        QuotaUsage quota =
+                calls.call("quota request", (filer, address) -> entries(filer).quota(request));
+        if (quota.getQuotaBytes() == 0) return statistics();
+        return statistics().toBuilder()
+                .setTotalSize(quota.getQuotaBytes())
+                .setUsedSize(quota.getUsedBytes())
+                .build();
     }
 
     /** Returns an iterator over a directory, which is empty if the directory does not exist. */

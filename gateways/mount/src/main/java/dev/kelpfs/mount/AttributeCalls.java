@@ -241,7 +241,12 @@ final class AttributeCalls {
 
     void statistics(FuseResponse response) throws IOException {
         if (statisticsUntil - mount.ticker().nanos() <= 0) {
-            statistics = mount.remote().client().statistics();
+            statistics = mount.remote()
+                    .client()
+                    .statistics(mount.nodes()
+                            .path(mount.nodes().root())
+                            .orElseThrow()
+                            .toString());
             statisticsUntil = mount.ticker().nanos() + STATISTICS_TTL_NANOS;
         }
         StatisticsResponse now = statistics;

@@ -49,6 +49,9 @@ public final class Mount implements AutoCloseable {
     /** The file system type name used in {@code fstab} and scripts. */
     private static final String TYPE = "seaweedfs";
 
+    /** Part of the line that {@code weed mount} prints once the directory is usable. */
+    public static final String READY = " is mounted at ";
+
     private static final Set<String> SYSTEM = Set.of("/topics", "/etc");
     private static final Duration FLUSH_INTERVAL = Duration.ofSeconds(1);
     private static final int IDS_IN_SECOND_BITS = 22;
@@ -56,6 +59,7 @@ public final class Mount implements AutoCloseable {
     /** Maximum concurrent chunk uploads per file. A higher limit would grow the heap of {@code weed mount}. */
     private static final int MAX_UPLOADS = 5;
 
+    private final MountContext context;
     private final KernelConnection kernel;
     private final OpenInodes files;
     private final DirectoryTimes times;
@@ -73,6 +77,7 @@ public final class Mount implements AutoCloseable {
             DirectoryTimes times,
             CacheInvalidator changes,
             ExecutorService threads) {
+        this.context = mount;
         this.kernel = kernel;
         this.files = files;
         this.times = times;
@@ -155,11 +160,13 @@ public final class Mount implements AutoCloseable {
                 options.directory(), options.source(), TYPE, options.allowsOthers(), options.isReadOnly());
         if (!known.isEmpty()) await(() -> MountRecovery.run(mount, files, known));
         KernelConnection kernel = restart.hasConnection()
-                ? KernelConnection.resume(mountPoint, calls)
+                ? KernelConnection.resume(mountPoint, restart.connection().getAsInt(), calls)
                 : KernelConnection.open(mountPoint, calls);
         mounted.complete(kernel);
         KernelReadAhead.increase(disk, options.directory());
-        if (!restart.command().isEmpty()) kernel.startWatchdog(restart);
+        kernel.prepare(restart);
+        if (restart.keeper().isPresent() && !kernel.isKept())
+            LOG.warn("{} will not outlive this process, because that requires Linux 6.9", options.directory());
         return new Mount(mount, kernel, files, spool, times, CacheInvalidator.start(mount, files, kernel), threads);
     }
 
@@ -231,16 +238,33 @@ public final class Mount implements AutoCloseable {
         if (mountPoint.isDead()) mountPoint.unmount();
     }
 
-    /** Commits pending writes and unmounts the directory, even if it is in use. */
+    /**
+     * Commits pending writes and unmounts the directory, even if it is in use. If a keeper holds the connection, the
+     * directory stays mounted instead, and this process must exit before the next one starts.
+     */
     @Override
     public void close() throws IOException {
         flushTask.stop();
+        if (kernel.isKept()) {
+            handOver();
+            return;
+        }
         locks.close();
         changes.close();
         store();
         kernel.close();
         store();
         threads.close();
+        log.close();
+    }
+
+    private void handOver() throws IOException {
+        kernel.suspend();
+        changes.close();
+        // Only files without pending writes are recorded, and only recorded files stay open.
+        store();
+        await(() -> record(context));
+        locks.close();
         log.close();
     }
 

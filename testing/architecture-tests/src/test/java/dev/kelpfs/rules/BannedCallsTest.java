@@ -60,13 +60,14 @@ class BannedCallsTest {
                             || is(call, "java.io.RandomAccessFile", "<init>"),
                     // The client runs on Java 17, where Disk is unavailable, and reads the files that its user uploads.
                     // The shell reads and writes user-specified files. The embedded module creates its data directory,
-                    // and must run in any JVM.
+                    // and must run in any JVM. Files in /proc have no size, which Disk relies on.
                     Set.of(
                             "dev.kelpfs.disk",
                             "dev.kelpfs.embedded",
                             "dev.kelpfs.cli",
                             "dev.kelpfs.core.config",
                             "dev.kelpfs.client.LocalFile",
+                            "dev.kelpfs.csi.MountTable",
                             "dev.kelpfs.admin.files.MetadataFile",
                             "dev.kelpfs.admin.files.OutputFile",
                             "dev.kelpfs.shell.fs.FsMetaChangeVolumeIdCommand",

@@ -203,6 +203,7 @@ class ModuleDependenciesTest {
                             "repair",
                             "sync")),
             Map.entry("migrate", Set.of("core", "admin")),
+            Map.entry("csi", Set.of("core", "wire", "disk", "entry", "filerclient", "fs", "mount", "admin")),
             Map.entry("hadoop", Set.of("core", "wire", "client", "entry", "fs", "chunks", "filerclient")),
             Map.entry(
                     "cli",
@@ -240,6 +241,7 @@ class ModuleDependenciesTest {
                             "filerstore",
                             "mount",
                             "migrate",
+                            "csi",
                             "console")),
             Map.entry(
                     "cluster",

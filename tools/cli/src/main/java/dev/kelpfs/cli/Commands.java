@@ -1,6 +1,7 @@
 package dev.kelpfs.cli;
 
 import dev.kelpfs.cli.benchmark.BenchmarkCommand;
+import dev.kelpfs.cli.client.ApplyCommand;
 import dev.kelpfs.cli.client.ClusterBackupCommand;
 import dev.kelpfs.cli.client.ClusterRestoreCommand;
 import dev.kelpfs.cli.client.DownloadCommand;
@@ -13,7 +14,9 @@ import dev.kelpfs.cli.client.UploadCommand;
 import dev.kelpfs.cli.client.WhyCommand;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.VersionCommand;
+import dev.kelpfs.cli.mount.CsiCommand;
 import dev.kelpfs.cli.mount.FuseCommand;
+import dev.kelpfs.cli.mount.KeeperCommand;
 import dev.kelpfs.cli.mount.MountCommand;
 import dev.kelpfs.cli.offline.BackupCommand;
 import dev.kelpfs.cli.offline.CompactCommand;
@@ -58,10 +61,13 @@ final class Commands {
                 S3Command.COMMAND,
                 MountCommand.COMMAND,
                 FuseCommand.COMMAND,
+                KeeperCommand.COMMAND,
+                CsiCommand.COMMAND,
                 WebDavCommand.COMMAND,
                 SftpCommand.COMMAND,
                 AdminCommand.COMMAND,
                 WeedShellCommand.COMMAND,
+                ApplyCommand.COMMAND,
                 WhyCommand.COMMAND,
                 MigrateCommand.COMMAND,
                 FilerSyncCommand.COMMAND,

@@ -203,13 +203,16 @@ final class HelpText {
         tasks.put("Run on a single machine", List.of("mini", "server"));
         tasks.put(
                 "Run cluster servers",
-                List.of("master", "master.follower", "volume", "filer", "s3", "webdav", "sftp", "scaffold"));
-        tasks.put("Work with files", List.of("mount", "fuse", "upload", "download", "filer.copy", "filer.cat"));
+                List.of("master", "master.follower", "volume", "filer", "s3", "webdav", "sftp", "csi", "scaffold"));
+        tasks.put(
+                "Work with files",
+                List.of("mount", "fuse", "mount.keeper", "upload", "download", "filer.copy", "filer.cat"));
         tasks.put(
                 "Administer",
                 List.of(
                         "admin",
                         "shell",
+                        "apply",
                         "why",
                         "benchmark",
                         "filer.meta.tail",

@@ -119,7 +119,9 @@ final class CommandRunner {
             session.admin().lock().setActivity(text);
         }
         try {
-            if (!rest.isEmpty() && !command.takesArguments()) {
+            // SeaweedFS's Helm chart ends commands with "-apply true", where the switch alone has that effect.
+            boolean isRedundant = rest.equals(List.of("true")) && text.strip().matches(".* --?apply +true");
+            if (!rest.isEmpty() && !isRedundant && !command.takesArguments()) {
                 throw new CommandException(
                         "unexpected arguments \"" + String.join(" ", rest) + "\"; this command takes only flags");
             }

@@ -41,6 +41,8 @@ import dev.kelpfs.wire.kelp.EntryRefusal;
 import dev.kelpfs.wire.kelp.FileLockRequest;
 import dev.kelpfs.wire.kelp.KeyRanges;
 import dev.kelpfs.wire.kelp.KeysRequest;
+import dev.kelpfs.wire.kelp.QuotaRequest;
+import dev.kelpfs.wire.kelp.QuotaUsage;
 import dev.kelpfs.wire.kelp.TransactionRequest;
 import dev.kelpfs.wire.kelp.TransactionResponse;
 import io.grpc.BindableService;
@@ -155,6 +157,11 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
     @Override
     public void versions(DirectoryVersionsRequest request, StreamObserver<DirectoryVersionsResponse> out) {
         CallCompletion.respond(out, () -> versions.read(request));
+    }
+
+    @Override
+    public void quota(QuotaRequest request, StreamObserver<QuotaUsage> out) {
+        CallCompletion.respond(out, () -> namespace.quota(EntryPath.parse(request.getPath())));
     }
 
     @Override

@@ -35,6 +35,7 @@ import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import dev.kelpfs.wire.kelp.KeyRange;
+import dev.kelpfs.wire.kelp.QuotaUsage;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -433,6 +434,18 @@ public final class BucketFiles implements EntryTree {
         } catch (ObjectException e) {
             throw rejection(e);
         }
+    }
+
+    /** Returns the quota of the bucket that is or contains a path and its use, or zeros if there is no quota. */
+    public QuotaUsage quota(EntryPath path) throws IOException {
+        // Rules apply to what is inside a bucket.
+        BucketRules rules = knownRules(path.child("any"));
+        long quota = rules.settings().getQuota();
+        if (quota <= 0) return QuotaUsage.getDefaultInstance();
+        return QuotaUsage.newBuilder()
+                .setQuotaBytes(quota)
+                .setUsedBytes(parts.usage.usedBytes(rules.bucket()))
+                .build();
     }
 
     /** Returns the keys that decrypt a range of a file, for a {@link DecryptingStream}. */

@@ -155,6 +155,11 @@ public final class BucketUsage {
         }
     }
 
+    /** Returns the bytes that count against a bucket's quota. The first call scans the bucket. */
+    public synchronized long usedBytes(EntryPath bucket) throws IOException {
+        return reserve(bucket, 0, 0).bucket.stored;
+    }
+
     /** Returns whether a bucket's size is known, so that {@link #require} will not scan it. */
     public synchronized boolean isCounted(EntryPath bucket) {
         return buckets.containsKey(bucket);

@@ -1,5 +1,6 @@
 package dev.kelpfs.mount.kernel;
 
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.mount.kernel.ResponseBuffers.Buffer;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -16,6 +17,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +64,14 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     private final List<Thread> receivers = new ArrayList<>();
     private final CountDownLatch ended = new CountDownLatch(RECEIVERS);
     private final AtomicBoolean isUnmounted = new AtomicBoolean();
+    /** Held for reading while a request is dispatched. */
+    private final ReadWriteLock dispatching = new ReentrantReadWriteLock();
+    /** Runs the lock waits, which {@link #suspend} cannot wait for. */
+    private final ExecutorService waiters = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("mount-lock-", 0).factory());
+
+    private volatile boolean isSuspending;
+    private boolean isKept;
     private boolean canResume;
     private @Nullable Watchdog watchdog;
 
@@ -102,8 +113,8 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
      * Takes over a mount whose process has died, using the inherited connection. The kernel resends unanswered requests
      * and looks up all names again.
      */
-    public static KernelConnection resume(MountPoint mountPoint, RequestHandler handler) {
-        KernelConnection connection = new KernelConnection(mountPoint, Watchdog.CONNECTION, handler);
+    public static KernelConnection resume(MountPoint mountPoint, int device, RequestHandler handler) {
+        KernelConnection connection = new KernelConnection(mountPoint, device, handler);
         connection.canResume = true;
         connection.notify(INVALIDATE_ALL_ENTRIES, body -> {});
         connection.notify(RESEND, body -> {});
@@ -120,8 +131,34 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     }
 
     /** Arranges for another process to take over the mount if this one is killed. */
-    public void startWatchdog(Restart restart) throws IOException {
-        watchdog = Watchdog.start(mountPoint.directory(), restart, canResume ? device : -1);
+    public void prepare(Restart restart) throws IOException {
+        if (!restart.command().isEmpty())
+            watchdog = Watchdog.start(mountPoint.directory(), restart, canResume ? device : -1);
+        if (restart.keeper().isEmpty() || !canResume) return;
+        try {
+            restart.keeper().get().deposit(device);
+            isKept = true;
+        } catch (InterruptedException e) {
+            throw Interrupts.asIoException("waiting for the keeper");
+        }
+    }
+
+    /** Returns whether a keeper holds the connection, and the directory is still mounted. */
+    public boolean isKept() {
+        return isKept && ended.getCount() > 0;
+    }
+
+    /**
+     * Stops serving for good, and waits for the requests in flight. Later ones get no response, so the kernel resends
+     * them to the next process.
+     */
+    @SuppressWarnings("LockNotBeforeTry") // The lock is never released.
+    public void suspend() {
+        // An invalidation waits for requests on the same page, and not even exiting would end that wait.
+        isSuspending = true;
+        CompletableFuture.runAsync(() -> {}, notifier).join();
+        dispatching.writeLock().lock();
+        workers.close();
     }
 
     /** Waits until the directory is unmounted, by this or any other process. */
@@ -132,7 +169,14 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     private void serve() {
         Buffer in = memory.acquire(MESSAGE_BYTES);
         try {
-            for (FuseRequest request = receive(in); request != null; request = receive(in)) in = dispatch(request, in);
+            for (FuseRequest request = receive(in); request != null; request = receive(in)) {
+                dispatching.readLock().lock();
+                try {
+                    in = dispatch(request, in);
+                } finally {
+                    dispatching.readLock().unlock();
+                }
+            }
         } finally {
             ended.countDown();
         }
@@ -174,7 +218,7 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
             return memory.acquire(MESSAGE_BYTES);
         }
         FuseRequest copy = request.copy();
-        if (request.operation() == Operation.SETLKW) workers.execute(() -> respondInterruptibly(copy));
+        if (request.operation() == Operation.SETLKW) waiters.execute(() -> respondInterruptibly(copy));
         else workers.execute(() -> respond(copy));
         return in;
     }
@@ -272,7 +316,10 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
             FuseResponse message = new FuseResponse(out.bytes);
             bodyWriter.accept(message);
             int length = message.completeNotification(code);
-            CompletableFuture.runAsync(() -> send(out, length), notifier).join();
+            Runnable send = () -> {
+                if (!isSuspending) send(out, length);
+            };
+            CompletableFuture.runAsync(send, notifier).join();
         } finally {
             memory.release(out);
         }
@@ -307,5 +354,6 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
             if (watchdog != null) watchdog.close();
         }
         workers.close();
+        waiters.close();
     }
 }

@@ -1,5 +1,6 @@
 package dev.kelpfs.mount.kernel;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -26,7 +27,8 @@ public record MountPoint(String directory, String source, String type, boolean a
     private static final long DETACH = 2;
     private static final long STREAM_CLOEXEC = 0x80001;
     private static final int INHERITED_FD = 3;
-    private static final int HEADER_BYTES = 56;
+    private static final long REMOUNT = 32;
+    private static final long BIND = 4096;
 
     /** Mounts the directory and returns the connection's file descriptor. */
     int mount() throws IOException {
@@ -79,7 +81,7 @@ public record MountPoint(String directory, String source, String type, boolean a
             int process = startHelper(arena, state, childSocket);
             SystemCalls.call(SystemCalls.CLOSE, state, childSocket, 0, 0, 0, 0);
             childSocket = -1;
-            int device = receive(arena, state, parentSocket);
+            int device = receive(parentSocket);
             SystemCalls.call(SystemCalls.WAITPID, state, process, 0, 0, 0, 0);
             if (device >= 0) return device;
             throw new IOException("fusermount3 failed to mount " + directory
@@ -109,23 +111,13 @@ public record MountPoint(String directory, String source, String type, boolean a
         }
     }
 
-    /**
-     * Receives the file descriptor from a control message.
-     *
-     * @return the descriptor, or -1 if none was received
-     */
-    private static int receive(Arena arena, MemorySegment state, int socket) {
-        MemorySegment header = arena.allocate(HEADER_BYTES, Long.BYTES);
-        MemorySegment vector = arena.allocate(16, Long.BYTES);
-        MemorySegment control = arena.allocate(64, Long.BYTES);
-        vector.set(ValueLayout.JAVA_LONG, 0, arena.allocate(8).address());
-        vector.set(ValueLayout.JAVA_LONG, 8, 1);
-        header.set(ValueLayout.JAVA_LONG, 16, vector.address());
-        header.set(ValueLayout.JAVA_LONG, 24, 1);
-        header.set(ValueLayout.JAVA_LONG, 32, control.address());
-        header.set(ValueLayout.JAVA_LONG, 40, control.byteSize());
-        long received = SystemCalls.call(SystemCalls.RECEIVE, state, socket, header.address(), 0, 0, 0);
-        return received <= 0 || header.get(ValueLayout.JAVA_LONG, 40) == 0 ? -1 : control.get(ValueLayout.JAVA_INT, 16);
+    /** Returns the descriptor that the helper sends, or -1 if it exits without sending one. */
+    private static int receive(int socket) throws IOException {
+        try {
+            return new DescriptorSocket(socket).receive().descriptor();
+        } catch (EOFException e) {
+            return DescriptorSocket.NONE;
+        }
     }
 
     /** Returns whether the previous mount process exited without unmounting, so that every access fails. */
@@ -136,6 +128,25 @@ public record MountPoint(String directory, String source, String type, boolean a
             if (opened < 0) return SystemCalls.errno(state) == NOT_CONNECTED;
             SystemCalls.call(SystemCalls.CLOSE, state, opened, 0, 0, 0, 0);
             return false;
+        }
+    }
+
+    /** Makes the mount at {@link #source}, a directory, also appear at this directory. Requires root. */
+    public void bind() throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment state = SystemCalls.state(arena);
+            long target = text(arena, directory);
+            SystemCalls.require(
+                    "binding " + directory, SystemCalls.MOUNT, state, text(arena, source), target, 0, BIND, 0);
+            if (!isReadOnly) return;
+            try {
+                long flags = REMOUNT | BIND | READ_ONLY | NO_SETUID | NO_DEVICES;
+                SystemCalls.require(
+                        "making " + directory + " read-only", SystemCalls.MOUNT, state, 0, target, 0, flags, 0);
+            } catch (IOException e) {
+                unmount();
+                throw e;
+            }
         }
     }
 

@@ -35,6 +35,14 @@ final class SystemCalls {
     static final MethodHandle USER = link("geteuid");
     static final MethodHandle SOCKET_PAIR = link("socketpair");
     static final MethodHandle RECEIVE = link("recvmsg");
+    static final MethodHandle SEND = link("sendmsg");
+    static final MethodHandle SOCKET = link("socket");
+    static final MethodHandle BIND = link("bind");
+    static final MethodHandle LISTEN = link("listen");
+    static final MethodHandle ACCEPT = link("accept4");
+    static final MethodHandle CONNECT = link("connect");
+    static final MethodHandle SHUTDOWN = link("shutdown");
+    static final MethodHandle POLL = link("poll");
     static final MethodHandle SPAWN = link("posix_spawnp");
     static final MethodHandle SPAWN_ACTIONS = link("posix_spawn_file_actions_init");
     static final MethodHandle SPAWN_DESCRIPTOR = link("posix_spawn_file_actions_adddup2");
@@ -92,5 +100,11 @@ final class SystemCalls {
         if (result != -1) return result;
         int errno = errno(state);
         throw new ErrnoException(errno, operation + " failed with errno " + errno);
+    }
+
+    static void close(int descriptor) {
+        try (Arena arena = Arena.ofConfined()) {
+            call(CLOSE, state(arena), descriptor, 0, 0, 0, 0);
+        }
     }
 }

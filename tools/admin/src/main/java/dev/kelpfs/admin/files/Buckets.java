@@ -3,10 +3,14 @@ package dev.kelpfs.admin.files;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.admin.Admin;
 import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.entry.EntryMode;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +27,8 @@ public final class Buckets {
     public static final String VERSIONING = "Seaweed-X-Amz-Versioning";
     public static final String LOCK = "Seaweed-X-Amz-Object-Lock-Enabled";
 
+    public static final String ENABLED = "Enabled";
+
     private final FilerClient filer;
     private final String directory;
 
@@ -32,7 +38,10 @@ public final class Buckets {
     }
 
     public static Buckets of(Admin admin) throws IOException {
-        FilerClient filer = admin.filer().client();
+        return of(admin.filer().client());
+    }
+
+    public static Buckets of(FilerClient filer) throws IOException {
         return new Buckets(filer, filer.configuration().getDirBuckets());
     }
 
@@ -73,6 +82,44 @@ public final class Buckets {
         return found.filter(Entry::getIsDirectory)
                 .orElseThrow(() -> new CommandException(
                         "bucket " + name + " not found; run s3.bucket.list to see the available buckets"));
+    }
+
+    /** Returns whether S3 clients can address a bucket by this name. */
+    public static boolean isValidName(String name) {
+        return name.matches("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]") && !name.contains("..") && !name.matches("[0-9.]+");
+    }
+
+    /** Rejects a name that a new bucket cannot have. */
+    public static void requireValidName(String name) throws CommandException {
+        if (isValidName(name)) return;
+        throw new CommandException(
+                "bucket names must be 3 to 63 lowercase letters, digits, dots and hyphens, got \"" + name + "\"");
+    }
+
+    /** Creates a bucket with the given settings, and fails if it exists. */
+    public void create(String name, Instant now, Change settings) throws CommandException, IOException {
+        requireValidName(name);
+        Entry.Builder bucket = NewEntries.of(EntryMode.DIRECTORY | 0777, now);
+        settings.apply(bucket);
+        filer.create(new EntryName(directory, name)
+                .creation(bucket.build())
+                .setOExcl(true)
+                .build());
+    }
+
+    /** Enables Object Lock, and the versioning that it requires. */
+    public static void enableLock(Entry.Builder bucket) {
+        bucket.putExtended(LOCK, ByteString.copyFromUtf8(ENABLED))
+                .putExtended(VERSIONING, ByteString.copyFromUtf8(ENABLED));
+    }
+
+    /** Returns the change that enables or suspends versioning. */
+    public static Change versioning(boolean isEnabled) {
+        return bucket -> {
+            if (!isEnabled && bucket.containsExtended(LOCK))
+                throw new CommandException("cannot suspend versioning on a bucket with Object Lock enabled");
+            bucket.putExtended(VERSIONING, ByteString.copyFromUtf8(isEnabled ? ENABLED : "Suspended"));
+        };
     }
 
     /** An update to a bucket's settings. It may run more than once. */

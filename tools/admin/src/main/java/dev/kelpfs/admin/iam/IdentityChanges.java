@@ -12,6 +12,7 @@ import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.identity.stored.StoredRecord;
 import dev.kelpfs.wire.iam.Group;
 import dev.kelpfs.wire.iam.Identity;
+import dev.kelpfs.wire.iam.Policy;
 import dev.kelpfs.wire.iam.ServiceAccount;
 import dev.kelpfs.wire.kelp.IamDetails;
 import java.io.IOException;
@@ -132,5 +133,22 @@ public final class IdentityChanges extends IdentityFiles {
 
     private void deleteInline(InlinePolicies policies, String holder) throws IOException {
         if (!policies.of(transaction, holder).isEmpty()) policies.put(transaction, holder, Map.of());
+    }
+
+    /** Creates or replaces an identity-based policy. */
+    public void writePolicy(String name, String document) throws CommandException, IOException {
+        requireValidPolicy(document);
+        write(
+                RecordKind.POLICIES,
+                name,
+                Policy.newBuilder().setName(name).setContent(document).build());
+    }
+
+    public static void requireValidPolicy(String document) throws CommandException {
+        try {
+            dev.kelpfs.identity.policy.Policy.ofIdentity(document);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("invalid policy document: " + e.getMessage());
+        }
     }
 }

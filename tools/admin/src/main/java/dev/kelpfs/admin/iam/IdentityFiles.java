@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reads the IAM records of all accounts by their stored names, through the same {@link IamFiles} as the IAM API and the
@@ -27,6 +28,23 @@ import java.util.Optional;
  * <p>Source: docs/protocol/s3.md, Identities.
  */
 public sealed class IdentityFiles permits IdentityChanges {
+    /** The user whose permissions apply to unauthenticated requests. */
+    public static final String ANONYMOUS = "anonymous";
+
+    /** The actions that gateways recognize. Other actions are rejected because they would grant nothing. */
+    private static final Set<String> ACTIONS = Set.of(
+            "Read",
+            "Write",
+            "List",
+            "Tagging",
+            "Admin",
+            "ReadAcp",
+            "WriteAcp",
+            "DeleteBucket",
+            "BypassGovernanceRetention",
+            "PutBucketPolicy",
+            "DeleteBucketPolicy");
+
     final IamFiles files;
 
     IdentityFiles(IamFiles files) {
@@ -113,5 +131,13 @@ public sealed class IdentityFiles permits IdentityChanges {
         throw new CommandException(
                 "names must be 1 to 128 letters, digits or _+=,.@- characters and must not start with a dot, got \""
                         + name + "\"");
+    }
+
+    /** Rejects an action, such as {@code Read} or {@code Read:pictures}, that would grant nothing. */
+    public static void requireKnownAction(String action) throws CommandException {
+        if (!ACTIONS.contains(action.split(":", 2)[0])) {
+            throw new CommandException("unknown action " + action + "; valid actions: "
+                    + String.join(", ", ACTIONS.stream().sorted().toList()));
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.flags.Flag;
+import dev.kelpfs.mount.Mount;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +45,6 @@ public final class FuseCommand {
             "allow_other",
             "default_permissions");
 
-    private static final String MOUNTED = " is mounted at ";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     public static final Command COMMAND = Command.named("fuse", "mount helper for mount(8) and fstab")
@@ -88,7 +88,7 @@ public final class FuseCommand {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        while (!Files.readString(log).contains(MOUNTED)) {
+        while (!Files.readString(log).contains(Mount.READY)) {
             if (mount.isAlive()) {
                 invocation.context().ticker().sleep(POLL_INTERVAL);
                 continue;

@@ -1,5 +1,7 @@
 package dev.kelpfs.cli.mount;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.files.Buckets;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
@@ -13,6 +15,7 @@ import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.mount.Mount;
 import dev.kelpfs.mount.MountOptions;
+import dev.kelpfs.mount.kernel.KeeperClient;
 import dev.kelpfs.mount.kernel.Restart;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,20 +36,18 @@ public final class MountCommand {
 
     private MountCommand() {}
 
-    private static boolean mount(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+    private static boolean mount(Invocation invocation, ToolRun tool)
+            throws IOException, InvalidArgumentsException, InterruptedException {
         FlagValues flags = invocation.flags();
         ProcessContext context = invocation.context();
-        // Read /proc directly, because Java does not report the arguments of a long command line.
-        List<String> command =
-                List.of(Files.readString(Path.of("/proc/self/cmdline")).split("\0"));
-        Restart restart = Restart.of(command, context.environment());
+        Restart restart = restart(flags, context);
         // With an inherited FUSE connection, do not access the mount point: this process is not serving it yet and
         // would deadlock.
         Path directory = restart.hasConnection()
                 ? LocalPath.of(flags.text("dir")).toAbsolutePath().normalize()
                 : directory(flags);
         MountOptions options = MountFlags.options(flags, directory, cache(context));
-        try (FilerClient filer = connect(invocation, tool);
+        try (FilerClient filer = withQuota(connect(invocation, tool), options.path(), restart, flags);
                 Mount mount = Mount.open(
                         filer,
                         options,
@@ -55,8 +56,8 @@ public final class MountCommand {
                         context.ticker(),
                         context.random().get(),
                         restart)) {
-            tool.printMessage(options.source() + " is mounted at " + options.directory());
             context.signals().install(() -> {});
+            tool.printMessage(options.source() + Mount.READY + options.directory());
             Thread.ofVirtual().start(() -> {
                 try {
                     mount.awaitUnmounted();
@@ -70,6 +71,36 @@ public final class MountCommand {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
+        }
+    }
+
+    private static Restart restart(FlagValues flags, ProcessContext context) throws IOException, InterruptedException {
+        if (!flags.text("keeper").isEmpty()) {
+            String directory =
+                    LocalPath.of(flags.text("dir")).toAbsolutePath().normalize().toString();
+            return Restart.through(new KeeperClient(LocalPath.of(flags.text("keeper")), directory, context.ticker()));
+        }
+        // Read /proc directly, because Java does not report the arguments of a long command line.
+        return Restart.of(
+                List.of(Files.readString(Path.of("/proc/self/cmdline")).split("\0")), context.environment());
+    }
+
+    /** Applies {@code -collectionQuotaMB}. A restarted process does not, because the quota may have been changed since. */
+    private static FilerClient withQuota(FilerClient filer, String path, Restart restart, FlagValues flags)
+            throws IOException, InvalidArgumentsException {
+        try {
+            long bytes =
+                    flags.integer("collectionQuotaMB", 0, Long.MAX_VALUE >> 20, InvalidArgumentsException::new) << 20;
+            if (bytes == 0 || restart.isRestarted()) return filer;
+            Buckets buckets = Buckets.of(filer);
+            String name = path.substring(path.lastIndexOf('/') + 1);
+            if (!buckets.path(name).equals(path))
+                throw new CommandException("-filer.path must be a bucket, got " + path);
+            buckets.changeQuota(name, _ -> bytes);
+            return filer;
+        } catch (CommandException e) {
+            filer.close();
+            throw new InvalidArgumentsException("-collectionQuotaMB: " + e.getMessage());
         }
     }
 

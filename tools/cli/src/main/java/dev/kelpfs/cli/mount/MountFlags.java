@@ -56,8 +56,12 @@ final class MountFlags {
             Flag.toggle("defaultPermissions", true, "let the kernel check permissions"),
             Flag.toggle("nonempty", false, "allow mounting over a non-empty directory; always enabled"),
             Flag.toggle("autofs", false, "for automounters; has no effect"),
-            Flag.integer("collectionQuotaMB", 0, "collection quota in MiB")
-                    .rejected("per-mount quota (use s3.bucket.quota instead)"),
+            Flag.integer(
+                    "collectionQuotaMB", 0, "quota in MiB to set on the bucket in -filer.path; 0 leaves it unchanged"),
+            Flag.text(
+                    "keeper",
+                    "",
+                    "socket of a weed mount.keeper, which keeps the directory mounted between mount processes"),
             Flag.toggle("df.logical", false, "report logical sizes, excluding replicas")
                     .ignored("logical size reporting"),
             Flag.integer("concurrentWriters", 128, "maximum number of concurrent uploads")

@@ -21,19 +21,6 @@ import java.util.Set;
 /** The {@code s3.configure} command. */
 public final class ConfigureCommand {
     private static final String ANONYMOUS = "anonymous";
-    /** The actions that gateways recognize. Other actions are rejected because they would grant nothing. */
-    private static final Set<String> ACTIONS = Set.of(
-            "Read",
-            "Write",
-            "List",
-            "Tagging",
-            "Admin",
-            "ReadAcp",
-            "WriteAcp",
-            "DeleteBucket",
-            "BypassGovernanceRetention",
-            "PutBucketPolicy",
-            "DeleteBucketPolicy");
 
     public static final ShellCommand COMMAND = ShellCommand.named("s3.configure", "create, update and delete S3 users")
             .description("""
@@ -159,10 +146,7 @@ public final class ConfigureCommand {
         List<String> buckets = flags.list("buckets");
         List<String> actions = new ArrayList<>();
         for (String action : flags.list("actions")) {
-            if (!ACTIONS.contains(action.split(":", 2)[0])) {
-                throw new CommandException("unknown action " + action + "; valid actions: "
-                        + String.join(", ", ACTIONS.stream().sorted().toList()));
-            }
+            IdentityFiles.requireKnownAction(action);
             if (buckets.isEmpty()) actions.add(action);
             else buckets.forEach(bucket -> actions.add(action + ":" + bucket));
         }

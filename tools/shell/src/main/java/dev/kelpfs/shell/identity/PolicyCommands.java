@@ -6,7 +6,6 @@ import dev.kelpfs.admin.iam.IdentityChanges;
 import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.identity.policy.Policy;
 import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
@@ -23,7 +22,6 @@ public final class PolicyCommands {
     private static final Flag POLICY = Flag.text("policy", "", "policy name");
     private static final Flag USER = Flag.text("user", "", "user name");
     private static final Flag BUCKET = Flag.text("bucket", "", "bucket name");
-    private static final String ANONYMOUS = "anonymous";
     private static final Map<String, String> ROLES = Map.of(
             "readonly", "\"s3:GetObject\", \"s3:GetObjectVersion\", \"s3:ListBucket\", \"s3:GetBucketLocation\"",
             "readwrite",
@@ -109,7 +107,7 @@ public final class PolicyCommands {
         String name = run.required("name");
         if (run.flags().isOn("put")) {
             String document = PrivateFile.read(LocalPath.of(run.required("file")));
-            IdentityChanges.apply(run.admin(), changes -> put(changes, name, document));
+            IdentityChanges.apply(run.admin(), changes -> changes.writePolicy(name, document));
         } else if (run.flags().isOn("get")) {
             run.out().println(files.require(RecordKind.POLICIES, name).getContent());
         } else if (run.flags().isOn("delete")) {
@@ -125,21 +123,6 @@ public final class PolicyCommands {
             throw new CommandException(
                     "policy " + name + " is attached to " + String.join(", ", users) + "; detach it first");
         files.delete(RecordKind.POLICIES, name);
-    }
-
-    private static void put(IdentityChanges files, String name, String document) throws CommandException, IOException {
-        try {
-            Policy.ofIdentity(document);
-        } catch (IllegalArgumentException e) {
-            throw new CommandException("invalid policy document: " + e.getMessage());
-        }
-        files.write(
-                RecordKind.POLICIES,
-                name,
-                dev.kelpfs.wire.iam.Policy.newBuilder()
-                        .setName(name)
-                        .setContent(document)
-                        .build());
     }
 
     /** Returns the users and groups that a policy is attached to. */
@@ -182,8 +165,7 @@ public final class PolicyCommands {
         String policy = name + "-" + bucket;
         IdentityChanges.apply(run.admin(), files -> {
             files.requireUnusedKey(key.getAccessKey(), "");
-            put(
-                    files,
+            files.writePolicy(
                     policy,
                     "{\"Version\": \"2012-10-17\", \"Statement\": [{\"Effect\": \"Allow\", \"Action\": [" + actions
                             + "], \"Resource\": [\"arn:aws:s3:::" + bucket + "\", \"arn:aws:s3:::" + bucket
@@ -202,8 +184,8 @@ public final class PolicyCommands {
     }
 
     private static Identity anonymous(IdentityFiles files) throws CommandException, IOException {
-        return files.find(RecordKind.USERS, ANONYMOUS)
-                .orElse(Identity.newBuilder().setName(ANONYMOUS).build());
+        return files.find(RecordKind.USERS, IdentityFiles.ANONYMOUS)
+                .orElse(Identity.newBuilder().setName(IdentityFiles.ANONYMOUS).build());
     }
 
     private static boolean isFor(String action, String bucket) {
@@ -215,7 +197,7 @@ public final class PolicyCommands {
         IdentityChanges.apply(run.admin(), files -> {
             Identity.Builder user = anonymous(files).toBuilder();
             setAccess(user, bucket, run.required("access"), List.of("Read", "Write", "List", "Tagging"));
-            files.write(RecordKind.USERS, ANONYMOUS, user.build());
+            files.write(RecordKind.USERS, IdentityFiles.ANONYMOUS, user.build());
         });
     }
 

@@ -1,6 +1,5 @@
 package dev.kelpfs.shell.s3;
 
-import com.google.protobuf.ByteString;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.files.Buckets;
@@ -8,9 +7,6 @@ import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.admin.files.ObjectCount;
 import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.core.KelpVersion;
-import dev.kelpfs.entry.EntryMode;
-import dev.kelpfs.entry.EntryName;
-import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.repair.cluster.CollectionTotals;
 import dev.kelpfs.shell.command.CommandRun;
@@ -26,7 +22,6 @@ import java.util.function.Function;
 public final class BucketCommands {
     private static final Flag NAME = Flag.text("name", "", "bucket name");
     private static final long MAX_COUNTED_ENTRIES = 100_000;
-    private static final String ENABLED = "Enabled";
 
     private BucketCommands() {}
 
@@ -72,8 +67,8 @@ public final class BucketCommands {
                                 NAME,
                                 Flag.toggle("enable", false, "enable versioning"),
                                 Flag.toggle("suspend", false, "suspend versioning"),
-                                Flag.toggle("status", false, "only show the current status"))
-                        .mutatesOnlyWith("enable", "suspend")
+                                Flag.text("status", "", "Enabled or Suspended; an alternative to -enable and -suspend"))
+                        .mutatesOnlyWith("enable", "suspend", "status")
                         .runs(BucketCommands::versioning),
                 ShellCommand.named("s3.bucket.lock", "show or enable Object Lock")
                         .description("Shows whether Object Lock is enabled on a bucket. -enable turns it on"
@@ -125,30 +120,17 @@ public final class BucketCommands {
     private static void create(CommandRun run) throws CommandException, IOException {
         Buckets buckets = Buckets.of(run.admin());
         String name = run.required("name");
-        if (!name.matches("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]") || name.contains("..") || name.matches("[0-9.]+")) {
-            throw new CommandException(
-                    "bucket names must be 3 to 63 lowercase letters, digits, dots and hyphens, got \"" + name + "\"");
-        }
-        Entry.Builder bucket =
-                NewEntries.of(EntryMode.DIRECTORY | 0777, run.admin().clock().instant());
         String owner = run.flags().text("owner");
-        if (!owner.isEmpty()) ownerChange(run, owner).apply(bucket);
-        if (run.flags().isOn("withLock")) enableLock(bucket);
-        buckets.filer()
-                .create(new EntryName(buckets.directory(), name)
-                        .creation(bucket.build())
-                        .setOExcl(true)
-                        .build());
+        Buckets.Change ownership = owner.isEmpty() ? _ -> {} : ownerChange(run, owner);
+        buckets.create(name, run.admin().clock().instant(), bucket -> {
+            ownership.apply(bucket);
+            if (run.flags().isOn("withLock")) Buckets.enableLock(bucket);
+        });
         run.out().println("created bucket " + name);
     }
 
     private static Buckets.Change ownerChange(CommandRun run, String owner) throws CommandException, IOException {
         return Buckets.ownedBy(owner, IdentityFiles.of(run.admin()).account(owner, run));
-    }
-
-    private static void enableLock(Entry.Builder bucket) {
-        bucket.putExtended(Buckets.LOCK, ByteString.copyFromUtf8(ENABLED))
-                .putExtended(Buckets.VERSIONING, ByteString.copyFromUtf8(ENABLED));
     }
 
     private static void delete(CommandRun run) throws CommandException, IOException {
@@ -192,17 +174,13 @@ public final class BucketCommands {
     private static void versioning(CommandRun run) throws CommandException, IOException {
         Buckets buckets = Buckets.of(run.admin());
         Entry bucket = buckets.required(run.required("name"));
-        boolean enables = run.flags().isOn("enable");
-        boolean suspends = run.flags().isOn("suspend");
+        String status = run.flags().text("status");
+        if (!List.of("", Buckets.ENABLED, "Suspended").contains(status))
+            throw new CommandException("-status must be Enabled or Suspended, got " + status);
+        boolean enables = run.flags().isOn("enable") || status.equals(Buckets.ENABLED);
+        boolean suspends = run.flags().isOn("suspend") || status.equals("Suspended");
         if (enables && suspends) throw new CommandException("-enable and -suspend are mutually exclusive");
-        if (enables || suspends) {
-            bucket = buckets.change(run.required("name"), changed -> {
-                if (suspends && changed.containsExtended(Buckets.LOCK)) {
-                    throw new CommandException("cannot suspend versioning on a bucket with Object Lock enabled");
-                }
-                changed.putExtended(Buckets.VERSIONING, ByteString.copyFromUtf8(enables ? ENABLED : "Suspended"));
-            });
-        }
+        if (enables || suspends) bucket = buckets.change(run.required("name"), Buckets.versioning(enables));
         String now = Buckets.text(bucket, Buckets.VERSIONING);
         run.out().println("versioning: " + (now.isEmpty() ? "never enabled" : now));
     }
@@ -210,7 +188,7 @@ public final class BucketCommands {
     private static void lock(CommandRun run) throws CommandException, IOException {
         Buckets buckets = Buckets.of(run.admin());
         Entry bucket = buckets.required(run.required("name"));
-        if (run.flags().isOn("enable")) bucket = buckets.change(run.required("name"), BucketCommands::enableLock);
-        run.out().println("object lock: " + (bucket.containsExtended(Buckets.LOCK) ? ENABLED : "Disabled"));
+        if (run.flags().isOn("enable")) bucket = buckets.change(run.required("name"), Buckets::enableLock);
+        run.out().println("object lock: " + (bucket.containsExtended(Buckets.LOCK) ? Buckets.ENABLED : "Disabled"));
     }
 }
