@@ -1,0 +1,186 @@
+"""Clients for the scenarios: kubectl, helm, and S3 without retries. They work only on the test cluster's node."""
+import base64
+import hashlib
+import hmac
+import http.client
+import json
+import pathlib
+import random
+import subprocess
+import threading
+import time
+
+CHECKOUT = pathlib.Path(__file__).resolve().parents[2]
+CHART = str(CHECKOUT / "deploy/helm/kelp")
+IMAGE = "docker.io/library/kelp:test"
+TIMEOUT_SECONDS = 600
+
+
+def run(*command, stdin=None):
+    done = subprocess.run(command, input=stdin, text=True, capture_output=True)
+    assert done.returncode == 0, f"{' '.join(command)} failed:\n{done.stdout}{done.stderr}"
+    return done.stdout
+
+
+def wait_for(what, condition):
+    """Polls until the condition returns something true. An AssertionError or OSError counts as false."""
+    deadline, last = time.monotonic() + TIMEOUT_SECONDS, None
+    while time.monotonic() < deadline:
+        try:
+            if last := condition():
+                return last
+        except (AssertionError, OSError) as error:
+            last = error
+        time.sleep(2)
+    raise AssertionError(f"timed out waiting for {what}: {last}")
+
+
+class Namespace:
+    """A new namespace that enforces a Pod Security level. If a scenario fails, it prints the pods' logs."""
+
+    def __init__(self, security="restricted"):
+        self.name = f"test-{random.randrange(1 << 20):x}"
+        self.values = {}
+        run("kubectl", "create", "namespace", self.name)
+        run("kubectl", "label", "namespace", self.name, f"pod-security.kubernetes.io/enforce={security}")
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, failure, *_):
+        if failure:
+            print(self.kubectl("get", "pods", "-o", "wide"))
+            for pod in self.kubectl("get", "pods", "-o", "name").split():
+                print("---", pod, flush=True)
+                subprocess.run(["kubectl", "-n", self.name, "logs", "--all-containers", "--tail=60", pod])
+        # Volumes can be released only while the driver is installed.
+        self.kubectl("delete", "pods", "-l", "!app.kubernetes.io/name", "--grace-period=1", f"--timeout={TIMEOUT_SECONDS}s")
+        subprocess.run(["helm", "-n", self.name, "uninstall", "--ignore-not-found", "kelp"], capture_output=True)
+        self.kubectl("delete", "pods", "--all", "--grace-period=1", "--wait=false")
+        run("kubectl", "delete", "namespace", self.name, "--wait=false")
+
+    def kubectl(self, *arguments, stdin=None):
+        return run("kubectl", "-n", self.name, *arguments, stdin=stdin)
+
+    def get(self, resource):
+        return json.loads(self.kubectl("get", resource, "-o", "json"))
+
+    def create(self, kind, name, **fields):
+        self.kubectl("create", "-f", "-", stdin=json.dumps({"apiVersion": "v1", "kind": kind, "metadata": {"name": name}, **fields}))
+
+    def pod(self, name, spec=None, **container):
+        self.create("Pod", name, spec={"containers": [{"name": "main", "image": IMAGE, "imagePullPolicy": "Never", **container}], **(spec or {})})
+
+    def shell(self, pod, script):
+        return self.kubectl("exec", pod, "--", "sh", "-euc", script)
+
+    def await_ready(self, *selection):
+        wait_for(f"{selection} to be ready", lambda: self.kubectl("wait", "--for=condition=Ready", "--timeout=20s", "pod", *selection))
+
+    def await_rollout(self, resource):
+        self.kubectl("rollout", "status", resource, f"--timeout={TIMEOUT_SECONDS}s")
+
+    def helm(self, **values):
+        """Installs or upgrades the release "kelp". Top-level values that are not given stay as they are."""
+        small = {"data": {"size": "5Gi"}, "resources": {"requests": {"cpu": "50m", "memory": "256Mi"}}}
+        for component in "allInOne", "master", "volume", "filer":
+            values[component] = {**small, **self.values.get(component, {}), **values.get(component, {})}
+        self.values |= values | {"image": {"repository": IMAGE.split(":")[0], "tag": "test", "pullPolicy": "Never"}}
+        run("helm", "-n", self.name, "upgrade", "--install", "kelp", CHART, "--wait", f"--timeout={TIMEOUT_SECONDS}s", "-f", "-",
+            stdin=json.dumps(self.values))
+
+    def s3(self):
+        """Returns a client of the release's Service, with the administrator's key."""
+        secret = {key: base64.b64decode(value).decode() for key, value in self.get("secret/kelp-s3-secret")["data"].items()}
+        return S3(self.get("service/kelp-s3")["spec"]["clusterIP"], secret["admin_access_key_id"], secret["admin_secret_access_key"])
+
+
+def request(host, port, method, path, body=b"", headers=None):
+    connection = http.client.HTTPConnection(host, port, timeout=10)
+    try:
+        connection.request(method, path, body, headers or {})
+        response = connection.getresponse()
+        return response.status, response.read()
+    finally:
+        connection.close()
+
+
+class S3:
+    """Sends each request once, on a new connection."""
+
+    def __init__(self, host, key, secret):
+        self.host, self.key, self.secret = host, key, secret
+
+    def send(self, method, path, body=b""):
+        now = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())
+        scope = [now[:8], "us-east-1", "s3", "aws4_request"]
+        digest = hashlib.sha256(body).hexdigest()
+        headers = {"host": f"{self.host}:8333", "x-amz-content-sha256": digest, "x-amz-date": now}
+        canonical = "\n".join([method, path, "", *(f"{k}:{v}" for k, v in headers.items()), "", ";".join(headers), digest])
+        signature = f"AWS4{self.secret}".encode()
+        for part in *scope, "\n".join(["AWS4-HMAC-SHA256", now, "/".join(scope), hashlib.sha256(canonical.encode()).hexdigest()]):
+            signature = hmac.digest(signature, part.encode(), "sha256")
+        headers["authorization"] = (f"AWS4-HMAC-SHA256 Credential={self.key}/{'/'.join(scope)}, "
+                                    f"SignedHeaders={';'.join(headers)}, Signature={signature.hex()}")
+        return request(self.host, 8333, method, path, body, headers)
+
+    def put(self, path, body=b""):
+        status, response = self.send("PUT", path, body)
+        assert status == 200, f"PUT {path}: {status} {response[:400]}"
+
+    def require(self, path, body):
+        status, response = self.send("GET", path)
+        assert status == 200, f"GET {path}: {status} {response[:400]}"
+        assert response == body, f"GET {path}: wrong content"
+
+
+def content(path):
+    return random.Random(path).randbytes(20_000)
+
+
+class Load:
+    """Writes new objects, and reads acknowledged ones, about five times a second each."""
+
+    def __init__(self, s3):
+        self.s3, self.bucket = s3, f"/load-{random.randrange(1 << 30)}"
+        self.acknowledged, self.failures, self.requests = [], [], 0
+        self.stopped = threading.Event()
+        self.threads = [threading.Thread(target=self.repeat, args=(step,)) for step in (self.write, self.read)]
+
+    def __enter__(self):
+        self.s3.put(self.bucket)
+        self.write()
+        for thread in self.threads:
+            thread.start()
+        return self
+
+    def __exit__(self, *_):
+        self.stopped.set()
+        for thread in self.threads:
+            thread.join()
+
+    def write(self):
+        path = f"{self.bucket}/{time.time_ns()}"
+        self.s3.put(path, content(path))
+        self.acknowledged.append(path)
+
+    def read(self):
+        path = random.choice([self.acknowledged[-1], random.choice(self.acknowledged)])
+        self.s3.require(path, content(path))
+
+    def repeat(self, step):
+        while not self.stopped.wait(0.2):
+            self.requests += 1
+            try:
+                step()
+            except (AssertionError, OSError, http.client.HTTPException) as error:
+                self.failures.append(f"{time.strftime('%T')} {step.__name__}: {error!r}")
+
+    def verify(self):
+        for path in self.acknowledged:
+            self.s3.require(path, content(path))
+
+    def require_flawless(self, what):
+        print(f"  {what}: {len(self.failures)} of {self.requests} requests failed", flush=True)
+        assert not self.failures, "\n".join(self.failures[:30])
+        self.verify()
