@@ -247,7 +247,7 @@ try {
   });
   await step('an unprivileged user sees itself, but no buckets of other users', async () => {
     const menu = await users.otto.locator('header nav a').allInnerTexts();
-    assert.deepEqual(menu.map(text => text.trim()), ['Buckets', 'Access keys', 'Users']);
+    assert.deepEqual(menu.map(text => text.trim()), ['Buckets', 'Tables', 'Access keys', 'Users']);
     assert.equal(await users.otto.getByText('holidays').count(), 0);
     assert.equal((await users.otto.goto(`${origin}/servers`)).status(), 404);
     assert.notEqual((await users.otto.goto(`${origin}/objects?bucket=holidays`)).status(), 200);
@@ -396,7 +396,7 @@ try {
     for (const [name, address] of Object.entries({
       overview: '', servers: 'servers', flags, volumes: 'volumes', 'erasure-coded': 'volumes?state=ERASURE_CODED', repairs: 'repairs', buckets: 'buckets',
       objects: 'objects?bucket=holidays', object: 'object?bucket=holidays&key=summer/notes.txt&hours=24',
-      versions: 'versions?bucket=holidays', deleted: 'deleted?bucket=holidays', recovery: 'recovery', keys: 'keys',
+      versions: 'versions?bucket=holidays', deleted: 'deleted?bucket=holidays', recovery: 'recovery', keys: 'keys', tables: 'tables',
       ...Object.fromEntries(['access', 'versioning', 'object-lock', 'encryption', 'cors', 'notifications', 'quota', 'tags']
         .map(tab => [tab, `bucket?name=holidays&tab=${tab}`])),
       lifecycle: 'bucket?name=holidays&tab=lifecycle&preview=on&days=1&uploads=7',
