@@ -50,7 +50,7 @@ LABEL org.opencontainers.image.title="Kelp" \
 USER 1000:1000
 WORKDIR /data
 VOLUME ["/data", "/tmp"]
-# S3 and the console. The other servers' ports are listed in docs/container.md.
-EXPOSE 8333 23646
+# S3, its Iceberg catalog and the console. The other servers' ports are listed in docs/container.md.
+EXPOSE 8333 8181 23646
 HEALTHCHECK --interval=10s --timeout=5s --start-period=60s CMD ["/healthcheck"]
 ENTRYPOINT ["/entrypoint.sh"]

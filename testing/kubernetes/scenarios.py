@@ -175,7 +175,8 @@ def separate():
         space.helm(allInOne={"enabled": False}, master={"replicas": 1, "defaultReplication": "001"}, volume={"replicas": 2},
                    filer={"replicas": 1}, s3={"replicas": 1}, topology={"zonesAsRacks": True}, buckets=[{"name": "first"}])
         run("helm", "-n", space.name, "test", "kelp")
-        assert "zone-a" in space.shell("kelp-master-0", "echo volume.list | weed shell")
+        topology = space.shell("kelp-master-0", "echo volume.list | weed shell")
+        assert "zone-a" in topology, topology
         for pod in "master", "volume", "filer":
             require_closed(space.get(f"pod/kelp-{pod}-0")["status"]["podIP"])
 

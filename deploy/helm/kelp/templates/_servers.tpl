@@ -109,10 +109,10 @@ spec:
       command: [weed]
       {{- end }}
       args:
+        {{- include "kelp.arguments" (list $ $component) | nindent 8 }}
         {{- if $hasRack }}
         - -options=/tmp/options
         {{- end }}
-        {{- include "kelp.arguments" (list $ $component) | nindent 8 }}
         {{- with $values.extraArgs }}{{ toYaml . | nindent 8 }}{{ end }}
       env:
         - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}

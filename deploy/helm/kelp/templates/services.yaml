@@ -18,7 +18,9 @@ metadata:
 spec:
   type: {{ .Values.s3.service.type }}
   selector: {{- include "kelp.selector" (list . (include "kelp.componentOf" (list . "s3"))) | nindent 4 }}
-  ports: [{name: s3, port: 8333, appProtocol: http{{ if .Values.s3.tlsSecret }}s{{ end }}}]
+  ports:
+    - {name: s3, port: 8333, appProtocol: http{{ if .Values.s3.tlsSecret }}s{{ end }}}
+    - {name: iceberg, port: 8181}
 {{- if .Values.console.enabled }}
 ---
 apiVersion: v1
