@@ -60,6 +60,15 @@ final class DirectoryFlags {
      * @param setting the name to use in messages: a flag including its hyphen, or a configuration key
      */
     Path prepareSetting(String setting, String text) throws StartException {
+        return prepare(setting, text, true);
+    }
+
+    /** Like {@link #prepare}, for a directory that the user did not choose, and that is expected to be new. */
+    void prepareDefault(String flag, String text) throws StartException {
+        prepare("-" + flag, text, false);
+    }
+
+    private Path prepare(String setting, String text, boolean warnsIfNew) throws StartException {
         if (text.isEmpty()) {
             LOG.warn(
                     "{} is not set, so data is stored in {}, which many systems clear at boot;"
@@ -78,7 +87,7 @@ final class DirectoryFlags {
                             + "; choose another one, or create it with write permission for this user",
                     e);
         }
-        if (isNew) {
+        if (isNew && warnsIfNew) {
             LOG.warn(
                     "created {} for {}, because it did not exist; if it should hold data already, stop the server and"
                             + " mount its disk",

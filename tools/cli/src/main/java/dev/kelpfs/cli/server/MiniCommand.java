@@ -81,12 +81,14 @@ public final class MiniCommand {
         @Override
         public ExitCode run(Invocation invocation) throws StartException {
             ProcessContext context = invocation.context();
-            List<Path> directories = new DirectoryFlags(context).paths("dir", directory(invocation.flags(), context));
-            if (directories.size() == 1 && !LogSettings.isChosen(invocation.global()))
-                Logging.start(
-                        LogSettings.of(invocation.global(), false)
-                                .mostlyIn(directories.getFirst().resolve("logs")),
-                        context.err());
+            DirectoryFlags directories = new DirectoryFlags(context);
+            String given = directory(invocation.flags(), context);
+            if (!invocation.flags().isExplicitlySet("dir")) directories.prepareDefault("dir", given);
+            if (directories.paths("dir", given).size() == 1 && !LogSettings.isChosen(invocation.global())) {
+                // Before the first log file, which would create a missing directory without a warning.
+                Path logs = directories.prepareAll("dir", given).getFirst().resolve("logs");
+                Logging.start(LogSettings.of(invocation.global(), false).mostlyIn(logs), context.err());
+            }
             return servers.run(invocation);
         }
     }
