@@ -41,13 +41,14 @@ def with_polars(row):
     return found
 
 
-def with_clickhouse(row):
+def with_clickhouse(row=None):
     with chdb.session.Session() as session:
         session.query('SET allow_experimental_database_iceberg=1, allow_experimental_insert_into_iceberg=1')
         session.query("CREATE DATABASE IF NOT EXISTS lake ENGINE=DataLakeCatalog('%s/v1') SETTINGS catalog_type='rest', warehouse='lake', "
                       "catalog_credential='%s:%s'" % (URI, engines.KEY, engines.SECRET))
         found = [int(line) for line in str(session.query('SELECT id FROM lake.`shop.shared`', 'CSV')).split()]
-        session.query("INSERT INTO lake.`shop.shared` VALUES (%d, 'clickhouse')" % row)
+        if row is not None:
+            session.query("INSERT INTO lake.`shop.shared` VALUES (%d, 'clickhouse')" % row)
     return found
 
 
@@ -56,5 +57,5 @@ for engine in sys.argv[2:]:
     seen = sorted(globals()['with_' + engine](rows))
     assert seen == list(range(rows)), '%s read %s instead of %d rows' % (engine, seen, rows)
     rows += 1
-assert ids() == list(range(rows)), ids()
+assert ids() == sorted(with_clickhouse()) == list(range(rows)), ids()
 print(rows)

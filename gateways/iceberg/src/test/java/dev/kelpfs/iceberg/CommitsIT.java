@@ -308,6 +308,17 @@ class CommitsIT extends CatalogTestBase {
         }
     }
 
+    @Test
+    void registeringOverATableTurnsItsMaintenanceOff() {
+        Table table = create("orders");
+        table.updateProperties().set("a", "b").commit();
+        assertThat(jobStatus("orders", "icebergSnapshotManagement")).isEqualTo("Not_Yet_Run");
+
+        catalog.registerTable(id("orders"), metadata(table).metadataFileLocation(), true);
+
+        assertThat(jobStatus("orders", "icebergSnapshotManagement")).isEqualTo("Disabled");
+    }
+
     private String jobStatus(String table, String job) {
         return aws.send("GET", "tables/" + ARN + "/sales/" + table + "/maintenance-job-status")
                 .expect(200)

@@ -46,7 +46,7 @@ public final class TablePointers {
      * @param locations the keys of all directories that hold its files
      * @param chosen those of the locations that are new and that the client has chosen
      * @param added the keys of the files that it references from now on, which must exist
-     * @param attribution how to record a new entry, or one that Kelp has not committed to before
+     * @param attribution where it comes from; the account and tags apply only to a new entry
      */
     public record Update(
             TableName name,
@@ -156,7 +156,7 @@ public final class TablePointers {
         ObjectNode state = JsonNodeFactory.instance
                 .objectNode()
                 .put("id", reference.tableId())
-                .put("createdHere", known.map(TableEntry::isCreatedHere).orElse(update.attribution.isCreatedHere));
+                .put("createdHere", update.attribution.isCreatedHere);
         update.locations.forEach(state.putArray("locations")::add);
         for (String key : update.locations) {
             if (known.isPresent() && known.get().locations().contains(key)) continue;

@@ -96,8 +96,10 @@ record Commits(TableCatalog catalog, MetadataFiles files, ProtectedFiles protect
         Placement placement = draft.placement();
         // The commit checks this again, but nothing may be written into another table's location before that.
         catalog.pointers().requireUnused(draft.name, placement.chosen());
-        Attribution attribution = new Attribution(
-                LoadedTable.uuid(next), account, draft.base.isEmpty() && !draft.isWritten(), draft.tags);
+        boolean isCreatedHere = draft.base.isEmpty()
+                ? !draft.isWritten()
+                : draft.entry.orElseThrow().isCreatedHere();
+        Attribution attribution = new Attribution(LoadedTable.uuid(next), account, isCreatedHere, draft.tags);
         Reference mark = attribution.referenceAfter(draft.entry);
         List<String> added = new ArrayList<>();
         if (draft.base.isPresent()

@@ -85,7 +85,8 @@ public final class Views {
         Placement placement = Placement.of(bucket, base, trusted, urls(next));
         catalog.pointers().requireUnused(name, placement.chosen());
         boolean isWritten = base.isEmpty() && next.metadataFileLocation() != null;
-        Attribution attribution = new Attribution(next.uuid(), account, !isWritten, Map.of());
+        Attribution attribution = new Attribution(
+                next.uuid(), account, base.map(TableEntry::isCreatedHere).orElse(!isWritten), Map.of());
         Reference mark = attribution.referenceAfter(base);
         byte[] json = ViewMetadataParser.toJson(next).getBytes(StandardCharsets.UTF_8);
         String url = isWritten
