@@ -12,7 +12,11 @@ import dev.kelpfs.testkit.process.ProcessPlan;
 import dev.kelpfs.testkit.tls.TestAuthority;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +27,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.SocketFactory;
@@ -34,7 +39,9 @@ final class Deployment {
     static final String BUCKET = "/bench";
 
     private static final String ACCESS_KEY = "benchmark";
-    private static final String SECRET_KEY = "benchmark-secret";
+
+    /** Random, because a MinIO cluster is reachable from the network. */
+    private static final String SECRET_KEY = UUID.randomUUID().toString();
 
     private final Workspace workspace;
     private final Setup setup;
@@ -50,7 +57,8 @@ final class Deployment {
     Deployment(Workspace workspace, Store store, Setup setup, Path peers) throws Exception {
         this.workspace = workspace;
         this.setup = setup;
-        this.gateways = reserve(setup == Setup.THREE_NODES ? 3 : 1);
+        List<InetSocketAddress> ports = reserve(setup == Setup.THREE_NODES ? 3 : 1);
+        this.gateways = store == Store.MINIO && ports.size() > 1 ? offLoopback(ports) : ports;
         this.sockets = setup == Setup.TLS ? createCertificate() : SocketFactory.getDefault();
         List<InetSocketAddress> masters = reserve(gateways.size());
         for (int node = 0; node < gateways.size(); node++) {
@@ -91,6 +99,18 @@ final class Deployment {
 
     private List<InetSocketAddress> reserve(int count) {
         return Stream.generate(workspace::reserve).limit(count).toList();
+    }
+
+    /** In a container, a MinIO cluster does not start on a loopback address. The traffic stays local either way. */
+    private static List<InetSocketAddress> offLoopback(List<InetSocketAddress> ports) throws SocketException {
+        InetAddress host = NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .filter(address -> address instanceof Inet4Address && !address.isLoopbackAddress())
+                .findFirst()
+                .orElse(ports.getFirst().getAddress());
+        return ports.stream()
+                .map(port -> new InetSocketAddress(host.getHostAddress(), port.getPort()))
+                .toList();
     }
 
     private ProcessPlan plan(String name, Path program) {

@@ -22,7 +22,7 @@ import java.util.zip.CRC32C;
 /** Measures the work that no server can avoid for a signed PUT with a checksum: the digests and the copies. */
 final class Floor {
     private static final int PIECE_BYTES = 64 << 10;
-    private static final int PIECES = 4096;
+    private static final int PIECES = 2048;
     private static final double GIBIBYTES = (double) PIECE_BYTES * PIECES / (1 << 30);
 
     private Floor() {}
