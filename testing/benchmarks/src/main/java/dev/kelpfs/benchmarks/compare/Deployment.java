@@ -12,6 +12,7 @@ import dev.kelpfs.testkit.process.ProcessPlan;
 import dev.kelpfs.testkit.tls.TestAuthority;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,12 +23,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.SecureRandom;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.SocketFactory;
@@ -41,7 +42,7 @@ final class Deployment {
     private static final String ACCESS_KEY = "benchmark";
 
     /** Random, because a MinIO cluster is reachable from the network. */
-    private static final String SECRET_KEY = UUID.randomUUID().toString();
+    private static final String SECRET_KEY = new BigInteger(128, new SecureRandom()).toString(16);
 
     private final Workspace workspace;
     private final Setup setup;
