@@ -165,8 +165,6 @@ public final class BlockedWrites implements SpaceReclaimer {
         /** The size of the collection's full volumes when data in them was last evicted, or 0. */
         private long evictedAtSize;
 
-        private boolean hasEvictedDisks;
-
         /** Whether the last step found that space is on its way. */
         private boolean isWaiting;
 
@@ -225,7 +223,7 @@ public final class BlockedWrites implements SpaceReclaimer {
             // Another filer may have evicted, so any recent eviction is worth the wait.
             isWaiting = sinceEviction.compareTo(STALL_TIMEOUT) < 0;
             boolean hasVacuumed = sinceEviction.compareTo(Eviction.VACUUM_PERIOD) <= 0
-                    && (vacuum(List.of(own)) || vacuum(shortage.pools()));
+                    && (vacuum(List.of(shortage.vacuumable(own))) || vacuum(shortage.pools()));
             return isWaiting || hasVacuumed || (!own.volumes().isEmpty() && freesVolume(list))
                     ? Progress.WAITING
                     : Progress.HOPELESS;
@@ -280,13 +278,11 @@ public final class BlockedWrites implements SpaceReclaimer {
         }
 
         private void evictFromDisks(SpaceShortage shortage) throws NamespaceException, IOException {
-            if (hasEvictedDisks || shortage.pools().isEmpty()) return;
+            if (shortage.pools().isEmpty()) return;
             diskLock.lock();
             try {
-                hasEvictedDisks = Eviction.sinceEviction(status()).compareTo(Eviction.SETTLE_TIME) > 0;
-                if (!hasEvictedDisks) return;
-                Eviction.evictBytes(recovery, shortage);
-                progressNanos = ticker.nanos();
+                boolean isSettled = Eviction.sinceEviction(status()).compareTo(Eviction.SETTLE_TIME) > 0;
+                if (isSettled && Eviction.evictBytes(recovery, shortage)) progressNanos = ticker.nanos();
             } finally {
                 diskLock.unlock();
             }

@@ -37,14 +37,13 @@ final class Eviction {
     /** How long after an eviction the volumes that lack space are vacuumed ahead of the masters' schedule. */
     static final Duration VACUUM_PERIOD = Duration.ofMinutes(10);
 
-    private static final float MIN_GARBAGE = 0.02f;
-
     private final Recovery recovery;
     private final KelpClient masters;
 
     /** When each bucket was evicted whose volumes are still being deleted. */
     private final Map<String, Long> evictedBuckets = new HashMap<>();
 
+    private final VolumeGrowth growth = new VolumeGrowth();
     private Duration interval = MIN_INTERVAL;
 
     Eviction(Recovery recovery, KelpClient masters) {
@@ -63,7 +62,9 @@ final class Eviction {
         Duration sinceEviction = sinceEviction(status);
         boolean vacuums = sinceEviction.compareTo(VACUUM_PERIOD) < 0;
         if (state.getStrict() || (status.getHeldCount() == 0 && !vacuums)) return;
-        SpaceShortage shortage = SpaceShortage.of(listVolumes(masters), state.getReservePercent());
+        VolumeListResponse list = listVolumes(masters);
+        SpaceShortage shortage =
+                SpaceShortage.of(list, state.getReservePercent(), growth.update(list, status.getNowNanos()));
         interval = MIN_INTERVAL.plusMillis(MILLIS_PER_VOLUME
                 * shortage.slotsByCollection().values().stream()
                         .mapToLong(Long::longValue)
@@ -110,7 +111,8 @@ final class Eviction {
         return !evictedBuckets.isEmpty();
     }
 
-    static void evictBytes(Recovery recovery, SpaceShortage shortage) throws NamespaceException, IOException {
+    /** Returns whether anything was evicted. */
+    static boolean evictBytes(Recovery recovery, SpaceShortage shortage) throws NamespaceException, IOException {
         // Pools share replicated volumes, so what one evicts may already be enough for the next.
         Set<VolumeId> relieved = new HashSet<>();
         for (SpaceShortage.Pool pool : shortage.pools()) {
@@ -118,6 +120,7 @@ final class Eviction {
                     && Collections.disjoint(relieved, pool.ids())
                     && recovery.evict(pool.ids(), pool.bytes()) > 0) relieved.addAll(pool.ids());
         }
+        return !relieved.isEmpty();
     }
 
     /**
@@ -129,12 +132,12 @@ final class Eviction {
             throws IOException {
         Optional<VolumeInformationMessage> volume = pools.stream()
                 .flatMap(pool -> pool.volumes().stream())
-                .filter(each -> each.getDeletedByteCount() > each.getSize() * (double) MIN_GARBAGE)
+                .filter(SpaceShortage::isWorthVacuum)
                 .max(Comparator.comparingDouble(each -> each.getDeletedByteCount() / (double) each.getSize()));
         if (volume.isEmpty()) return volume;
         VacuumVolumeRequest request = VacuumVolumeRequest.newBuilder()
                 .setVolumeId(volume.get().getId())
-                .setGarbageThreshold(MIN_GARBAGE)
+                .setGarbageThreshold(SpaceShortage.MIN_GARBAGE)
                 .build();
         masters.callLeader(
                 "vacuum of volume " + volume.get().getId(),

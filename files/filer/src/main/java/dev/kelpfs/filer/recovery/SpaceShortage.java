@@ -25,17 +25,26 @@ import java.util.stream.Collectors;
  * @param slotsByCollection how many slots each collection occupies
  */
 record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByCollection) {
+    static final float MIN_GARBAGE = 0.02f;
+
     /** Twice the default of the volume servers' {@code -minFreeSpace}. */
     private static final int VACUUM_MARGIN_PERCENT = 2;
 
     /**
      * Volumes that share their free space.
      *
+     * @param volumes those that there is space to vacuum
+     * @param ids all of them
      * @param bytes what is missing even after their garbage has been vacuumed; may be negative
      */
     record Pool(List<VolumeInformationMessage> volumes, Set<VolumeId> ids, long bytes) {}
 
-    static SpaceShortage of(VolumeListResponse list, int reservePercent) {
+    /**
+     * Returns the shortage of the whole cluster.
+     *
+     * @param growth the bytes by which each volume is expected to grow before an eviction takes effect
+     */
+    static SpaceShortage of(VolumeListResponse list, int reservePercent, Map<Integer, Long> growth) {
         List<DiskInfo> disks = disks(AssignRequest.getDefaultInstance(), list);
         List<Pool> pools = new ArrayList<>();
         Map<String, List<VolumeInformationMessage>> collections = new TreeMap<>();
@@ -48,7 +57,7 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
                     .forEach(volume -> collections
                             .computeIfAbsent(volume.getCollection(), _ -> new ArrayList<>())
                             .add(volume));
-            lowDisk(disk, reservePercent, false).ifPresent(pools::add);
+            lowDisk(disk, reservePercent, growth, false).ifPresent(pools::add);
         }
         long slots = Math.max(0, Math.ceilDiv(maxSlots * reservePercent, 100) - freeSlots);
         Map<String, Long> slotsByCollection = new TreeMap<>();
@@ -70,7 +79,7 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
         List<Pool> pools = new ArrayList<>();
         Map<String, Long> slotsByCollection = new TreeMap<>();
         for (DiskInfo disk : usableDisks(request, list)) {
-            Optional<Pool> low = lowDisk(disk, reservePercent, true);
+            Optional<Pool> low = lowDisk(disk, reservePercent, Map.of(), true);
             low.ifPresent(pools::add);
             if (low.isPresent() || disk.getFreeVolumeCount() <= 0)
                 disk.getVolumeInfosList()
@@ -105,6 +114,34 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
                 .toList();
     }
 
+    /** Returns a pool without the volumes whose vacuum does not fit on a disk of this shortage. */
+    Pool vacuumable(Pool pool) {
+        Set<Integer> blocked = new HashSet<>();
+        for (Pool disk : pools) {
+            Set<Integer> ids = disk.ids.stream().map(VolumeId::bits).collect(Collectors.toCollection(HashSet::new));
+            disk.volumes.forEach(volume -> ids.remove(volume.getId()));
+            blocked.addAll(ids);
+        }
+        return new Pool(
+                pool.volumes.stream()
+                        .filter(volume -> !blocked.contains(volume.getId()))
+                        .toList(),
+                pool.ids,
+                pool.bytes);
+    }
+
+    /** Returns the size of each volume by its id. */
+    static Map<Integer, Long> sizes(VolumeListResponse list) {
+        return disks(AssignRequest.getDefaultInstance(), list).stream()
+                .flatMap(disk -> disk.getVolumeInfosList().stream())
+                .collect(Collectors.toMap(
+                        VolumeInformationMessage::getId, VolumeInformationMessage::getSize, Math::max));
+    }
+
+    static boolean isWorthVacuum(VolumeInformationMessage volume) {
+        return volume.getDeletedByteCount() > volume.getSize() * (double) MIN_GARBAGE;
+    }
+
     private static List<DiskInfo> usableDisks(AssignRequest request, VolumeListResponse list) {
         DiskType type = new DiskType(request.getDiskType());
         return disks(request, list).stream()
@@ -128,15 +165,20 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
         return requested.isEmpty() || requested.equals(id);
     }
 
-    private static Optional<Pool> lowDisk(DiskInfo disk, int reservePercent, boolean isBlocking) {
+    private static Optional<Pool> lowDisk(
+            DiskInfo disk, int reservePercent, Map<Integer, Long> growth, boolean isBlocking) {
         long total = disk.getDiskTotalBytes();
         // A vacuum writes a copy of a volume's live data before it frees anything.
         long largest = disk.getVolumeInfosList().stream()
                 .mapToLong(volume -> volume.getSize() - volume.getDeletedByteCount())
                 .max()
                 .orElse(0);
+        long expected = disk.getVolumeInfosList().stream()
+                .mapToLong(volume -> growth.getOrDefault(volume.getId(), 0L))
+                .sum();
         long reserve = Math.max(
-                total * reservePercent / 100, Math.min(total / 2, largest + total * VACUUM_MARGIN_PERCENT / 100));
+                total * reservePercent / 100,
+                Math.min(total / 2, largest + expected + total * VACUUM_MARGIN_PERCENT / 100));
         long missing = reserve - disk.getDiskFreeBytes();
         // The volume server has stopped above the reserve, because its minimum of free space is higher.
         if (isBlocking
@@ -144,7 +186,13 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
                 && disk.getVolumeInfosList().stream().allMatch(VolumeInformationMessage::getReadOnly))
             missing = Math.max(missing, reserve);
         if (missing <= 0) return Optional.empty();
-        Pool pool = pool(disk.getVolumeInfosList(), missing);
+        Pool all = pool(disk.getVolumeInfosList(), missing);
+        List<VolumeInformationMessage> fitting = all.volumes.stream()
+                .filter(volume -> volume.getSize() - volume.getDeletedByteCount() < disk.getDiskFreeBytes())
+                .toList();
+        // Garbage is of no use until one vacuum fits, which then makes space for the next.
+        Pool pool = new Pool(
+                fitting, all.ids, fitting.stream().anyMatch(SpaceShortage::isWorthVacuum) ? all.bytes : missing);
         disk.getEcShardInfosList().forEach(shards -> pool.ids.add(new VolumeId(shards.getId())));
         return Optional.of(pool);
     }

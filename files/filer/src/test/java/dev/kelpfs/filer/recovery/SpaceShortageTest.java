@@ -10,6 +10,7 @@ import dev.kelpfs.wire.master.RackInfo;
 import dev.kelpfs.wire.master.TopologyInfo;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
 import dev.kelpfs.wire.master.VolumeListResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class SpaceShortageTest {
     private static final long MIB = 1 << 20;
 
     private static SpaceShortage shortage(long freeMib, long freeSlots, long volumeMib) {
-        return SpaceShortage.of(list(freeMib, freeSlots, volumeMib), 10);
+        return SpaceShortage.of(list(freeMib, freeSlots, volumeMib), 10, Map.of());
     }
 
     private static VolumeListResponse list(long freeMib, long freeSlots, long volumeMib) {
@@ -52,8 +53,24 @@ class SpaceShortageTest {
     @Test
     void reserveLeavesSpaceToVacuumTheLargestVolume() {
         assertThat(shortage(200, 1, 302).pools())
+                .as("the garbage does not count, because its vacuum does not fit")
                 .extracting(SpaceShortage.Pool::bytes)
-                .containsExactly(118 * MIB);
+                .containsExactly(120 * MIB);
+    }
+
+    @Test
+    void reserveGrowsWithRecentWrites() {
+        VolumeGrowth growth = new VolumeGrowth();
+        long second = Duration.ofSeconds(1).toNanos();
+        assertThat(growth.update(list(200, 1, 10), 100 * second)).isEmpty();
+        Map<Integer, Long> recent = growth.update(list(200, 1, 110), 102 * second);
+        assertThat(SpaceShortage.of(list(200, 1, 52), 10, Map.of()).pools()).isEmpty();
+        assertThat(SpaceShortage.of(list(150, 1, 52), 10, recent).pools())
+                .extracting(SpaceShortage.Pool::bytes)
+                .containsExactly(18 * MIB);
+
+        growth.update(list(200, 1, 110), 135 * second);
+        assertThat(growth.update(list(200, 1, 110), 170 * second)).containsEntry(1, 0L);
     }
 
     @Test

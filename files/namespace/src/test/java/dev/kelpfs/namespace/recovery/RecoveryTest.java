@@ -230,6 +230,25 @@ class RecoveryTest {
     }
 
     @Test
+    void ttlEndsFileInWindowAndSnapshot() throws Exception {
+        Entry.Builder expiring = fixture.file("a").toBuilder();
+        expiring.getAttributesBuilder().setTtlSec(600).setCrtime(fixture.advance(MOMENT) / EpochNanos.PER_SECOND);
+        namespace.create(DATA.child("one"), expiring.build(), WriteOptions.DEFAULT);
+        recovery.snapshots().create(DATA, "s");
+        long before = fixture.advance(MOMENT);
+        fixture.delete("/data/one");
+        fixture.advance(Duration.ofMinutes(5));
+        assertThat(fixture.restore(at(before)).getCreated()).isOne();
+
+        fixture.advance(Duration.ofMinutes(6));
+        assertThat(fixture.files("/data"))
+                .as("a restore does not extend the TTL")
+                .isEmpty();
+        assertThat(fixture.files("/data/.snapshot/s")).isEmpty();
+        assertThat(fixture.restore(at(before)).getCreated()).isZero();
+    }
+
+    @Test
     void strictModeNeverEvicts() throws Exception {
         fixture.write("/data/one", "a");
         fixture.delete("/data/one");

@@ -43,6 +43,7 @@ import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.kelp.ConfigureRetentionRequest;
+import dev.kelpfs.wire.kelp.RestoreRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -445,6 +446,7 @@ class SyncedBucketsIT {
             recovery.configure(ConfigureRetentionRequest.newBuilder()
                     .setPath("/buckets/aging")
                     .setWindowSeconds(3600)
+                    .setStrict(true)
                     .build());
             recovery.createSnapshot("/buckets/aging", "before");
             assertThat(rewrap(ExitCode.OK).out()).startsWith("1 of 1 objects").contains("as did 1 in snapshots");
@@ -460,6 +462,42 @@ class SyncedBucketsIT {
                     "the other cluster no longer needs the old key version, " + sync.status(),
                     Await.MAX_TIMEOUT,
                     () -> b.send("GET", "/aging/x", "").body().equals("kept"));
+        }
+    }
+
+    @Test
+    void syncsUndeletedObjectButNoSnapshot() throws Exception {
+        a.sendOk("PUT", "/held", "");
+        try (ClusterSync sync = follow("/buckets/held", false);
+                RpcChannels channels = ClusterAccess.channels(ClientTls.NONE)) {
+            RecoveryClient recovery = new RecoveryClient(channels, Ticker.system(), a.cluster.filer());
+            recovery.configure(ConfigureRetentionRequest.newBuilder()
+                    .setPath("/buckets/held")
+                    .setWindowSeconds(3600)
+                    .setStrict(true)
+                    .build());
+            a.sendOk("PUT", "/held/x", "kept");
+            Await.until(
+                    "the object is synced, " + sync.status(),
+                    Await.MAX_TIMEOUT,
+                    () -> b.filer.find("/buckets/held/x").isPresent());
+            recovery.createSnapshot("/buckets/held", "s");
+            a.sendOk("DELETE", "/held/x", "");
+            Await.until(
+                    "the deletion is synced",
+                    Await.MAX_TIMEOUT,
+                    () -> b.filer.find("/buckets/held/x").isEmpty());
+
+            recovery.start(RestoreRequest.newBuilder()
+                    .setPath("/buckets/held")
+                    .setDeletedSinceNanos(0)
+                    .build());
+
+            Await.until(
+                    "the restore is synced",
+                    Await.MAX_TIMEOUT,
+                    () -> b.send("GET", "/held/x", "").body().equals("kept"));
+            assertThat(b.filer.find("/buckets/held/.snapshot")).isEmpty();
         }
     }
 

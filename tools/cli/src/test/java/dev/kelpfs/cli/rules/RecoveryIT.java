@@ -8,6 +8,9 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.cli.client.InProcessCluster;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.entry.ChunkIds;
+import dev.kelpfs.filesystem.local.LocalFileTree;
+import dev.kelpfs.s3.lifecycle.LifecycleRun;
+import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.filer.Entry;
@@ -19,15 +22,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
+import software.amazon.awssdk.services.s3.model.ExpirationStatus;
+import software.amazon.awssdk.services.s3.model.LifecycleRule;
 
 /** Recovers, through the shell, what each protocol has deleted, and reads snapshots through each protocol. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -185,6 +194,53 @@ class RecoveryIT {
         for (ProtocolAdapter protocol : cluster.protocols())
             assertThatThrownBy(() -> read(protocol, shown + "open/file"), protocol.name())
                     .isNotNull();
+    }
+
+    @Test
+    void heldDataSurvivesMergeErasureCodingAndLifecycleRules() throws Exception {
+        String bucket = "/buckets/moved/";
+        long from = ChunkIds.of(upload(bucket + "in-snapshot"))
+                .orElseThrow()
+                .volume()
+                .value();
+        shell("volume.grow -collection=moved -count=1");
+        long to = Await.value("a file is in another volume", Await.MAX_TIMEOUT, () -> {
+            http.run(Operation.REPLACE, "", bucket + "expired");
+            return ChunkIds.of(cluster.filer()
+                            .find(bucket + "expired")
+                            .orElseThrow()
+                            .getChunks(0))
+                    .map(id -> id.volume().value())
+                    .filter(id -> id != from);
+        });
+        shell("fs.snapshot.create -name=s /buckets/moved");
+        assertThat(shell("lock; fs.mergeVolumes -dir=/buckets/moved -fromVolumeId=" + from + " -toVolumeId=" + to
+                        + " -apply"))
+                .contains("keep their held data");
+        http.run(Operation.DELETE, bucket + "in-snapshot", "");
+        shell("lock; fs.purge /buckets/moved");
+        s3.client()
+                .putBucketLifecycleConfiguration(request -> request.bucket("moved")
+                        .lifecycleConfiguration(rules -> rules.rules(LifecycleRule.builder()
+                                .id("old")
+                                .status(ExpirationStatus.ENABLED)
+                                .filter(filter -> filter.prefix(""))
+                                .expiration(end -> end.days(1))
+                                .build())));
+        new LifecycleRun(
+                        new ObjectTree(
+                                new LocalFileTree(cluster.servers().files().stored()),
+                                InstantSource.system(),
+                                new Random(1)),
+                        LifecycleRun.DAY)
+                .runAll(Instant.now().plus(Duration.ofDays(3)));
+        assertThat(cluster.filer().find(bucket + "expired")).isEmpty();
+
+        for (long volume : List.of(from, to)) shell("lock; ec.encode -force -ratio=2+1 -volumeId=" + volume);
+        shell("lock; ec.vacuum -garbageThreshold=0 -apply; fs.undelete /buckets/moved");
+
+        assertThat(read(http, bucket + ".snapshot/s/in-snapshot")).isEqualTo(Operation.CONTENT);
+        assertThat(read(http, bucket + "expired")).isEqualTo(Operation.CONTENT);
     }
 
     private String putVersion(String key, String content) {
