@@ -59,12 +59,17 @@ final class GatewayCluster implements AutoCloseable {
 
     /** Creates a cluster whose filers may share a database, which the caller closes. */
     GatewayCluster(TestDirectory directory, Optional<SharedDatabase> database) throws IOException {
+        this(directory, database, NODES);
+    }
+
+    /** Creates a cluster of another size. A single node keeps one replica. */
+    GatewayCluster(TestDirectory directory, Optional<SharedDatabase> database, int size) throws IOException {
         this.database = database;
-        network = new SimulatedNetwork(directory.path(), NODES);
+        network = new SimulatedNetwork(directory.path(), size);
         identities = Files.writeString(directory.resolve("identities.json"), """
                 {"identities": [{"name": "anonymous", "actions": ["Admin", "Read", "Write", "List"]}]}
                 """);
-        for (int number = 1; number <= NODES; number++) {
+        for (int number = 1; number <= size; number++) {
             List<PortPair> ports = List.of(PortPair.reserve(), PortPair.reserve(), PortPair.reserve());
             reserved.addAll(ports);
             nodes.add(
@@ -121,7 +126,7 @@ final class GatewayCluster implements AutoCloseable {
                 "-dir=" + node.machine.data(),
                 "-master.peers="
                         + nodes.stream().map(each -> each.machine.address()).collect(Collectors.joining(",")),
-                "-master.defaultReplication=001",
+                "-master.defaultReplication=" + (nodes.size() == 1 ? "000" : "001"),
                 "-master.electionTimeout=1s",
                 "-volume.port=" + node.volumePorts.http(),
                 "-volume.max=1000",
@@ -150,6 +155,7 @@ final class GatewayCluster implements AutoCloseable {
                         && status.path("WaitsFor").asString("").isEmpty();
             });
         }
+        if (nodes.size() == 1) return nodes.getFirst();
         if (database.isPresent()) return Await.value("one filer is active", Await.MAX_TIMEOUT, this::activeFiler);
         return Await.value("all filers vote and agree on their leader", Await.MAX_TIMEOUT, this::agreedLeader);
     }
@@ -178,7 +184,7 @@ final class GatewayCluster implements AutoCloseable {
                 long voters = status.getMembersList().stream()
                         .filter(FilerGroupMember::getIsVoter)
                         .count();
-                if (voters != NODES || status.getLeader().isEmpty()) return Optional.empty();
+                if (voters != nodes.size() || status.getLeader().isEmpty()) return Optional.empty();
                 leaders.add(ServerAddress.parse(status.getLeader()).http());
             }
         }

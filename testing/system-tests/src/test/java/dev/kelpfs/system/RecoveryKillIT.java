@@ -43,11 +43,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Applies random writes, renames, deletes, snapshots, vacuums and {@code kill -9} to three servers, restores to random
+ * Applies random writes, renames, deletes, snapshots, vacuums and {@code kill -9} to real servers, restores to random
  * times, and compares every byte with a model. In the end all space must be returned.
  *
  * <pre>
  * kelp.recovery.steps    the number of steps
+ * kelp.recovery.nodes    the number of servers, 3 by default
  * kelp.recovery.stores   the metadata stores, such as EMBEDDED,POSTGRES; those that are not installed are skipped
  * </pre>
  */
@@ -94,7 +95,8 @@ class RecoveryKillIT {
         try (SharedDatabase database = store.equals(EMBEDDED)
                         ? null
                         : SharedDatabase.start(SharedDatabase.Kind.valueOf(store), data.path());
-                GatewayCluster started = new GatewayCluster(directory, Optional.ofNullable(database))) {
+                GatewayCluster started = new GatewayCluster(
+                        directory, Optional.ofNullable(database), Integer.getInteger("kelp.recovery.nodes", 3))) {
             cluster = started;
             cluster.nodes().forEach(cluster::start);
             leader = cluster.awaitHealthy();

@@ -218,7 +218,8 @@ class RecoveryIT {
                         + " -apply"))
                 .contains("keep their held data");
         http.run(Operation.DELETE, bucket + "in-snapshot", "");
-        shell("lock; fs.purge /buckets/moved");
+        assertThat(cluster.servers().shell("lock; fs.purge /buckets/moved").err())
+                .contains("snapshots still hold");
         s3.client()
                 .putBucketLifecycleConfiguration(request -> request.bucket("moved")
                         .lifecycleConfiguration(rules -> rules.rules(LifecycleRule.builder()
