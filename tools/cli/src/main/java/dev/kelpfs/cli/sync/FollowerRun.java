@@ -92,6 +92,10 @@ final class FollowerRun {
 
     /** Returns whether all paths were replicated. Prints any failed paths as the command's final output. */
     private static boolean isComplete(ToolRun tool, List<FollowerStatus> all) {
+        for (FollowerStatus follower : all) {
+            if (follower.isFirstCopy() || follower.pending() > 0)
+                tool.printMessage(follower.name() + ": stopped before all changes were copied; the next run resumes");
+        }
         List<FollowerStatus> incomplete =
                 all.stream().filter(follower -> follower.failed() > 0).toList();
         for (FollowerStatus follower : incomplete) {
