@@ -45,8 +45,7 @@ public final class MasterMetrics {
     public MasterMetrics(PrometheusRegistry registry, Instant start) {
         metrics = new MetricFactory(registry, PREFIX);
         heartbeats = metrics.plainCounter("received_heartbeats", "heartbeats received, by type");
-        leaderChanges = metrics.plainCounter(
-                "leader_changes", "times that this master became the leader");
+        leaderChanges = metrics.plainCounter("leader_changes", "times that this master became the leader");
         Counter creations = metrics.counter("volume_creation_total", "volume creations by result", "result");
         created = creations.labelValues("success");
         failedCreations = creations.labelValues("failure");
