@@ -28,6 +28,10 @@ COPY --from=dist /dist/lib lib
 RUN case $(uname -m) in aarch64) other='*linux64* *x86_64*' ;; *) other='*aarch*' ;; esac \
  && set -f && for pattern in '*musl*' '*osx*' $other; do find lib/native -name "$pattern" -delete; done \
  && printf '\n-XX:-AOTAdapterCaching\n' >>launcher/jvm.options
+# Compressing the jar halves it.
+WORKDIR /tmp/classes
+RUN "$JAVA_HOME/bin/jar" --extract --file /opt/kelp/lib/kelp.jar \
+ && "$JAVA_HOME/bin/jar" --create --no-manifest --file /opt/kelp/lib/kelp.jar .
 
 FROM scratch
 COPY --from=system /system /
