@@ -105,7 +105,7 @@ public final class RemoteFileTree extends FilerFiles implements FileTree, AutoCl
             try {
                 return client.configuration();
             } catch (FilerException e) {
-                if (e.reason() != Reason.UNREACHABLE || attempt == START_ATTEMPTS) throw e;
+                if (!e.isUnanswered() || attempt == START_ATTEMPTS) throw e;
                 LOG.warn("waiting for a filer at {}: {}", options.filers(), e.getMessage());
             }
         }

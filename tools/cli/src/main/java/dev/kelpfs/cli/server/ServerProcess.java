@@ -207,7 +207,7 @@ final class ServerProcess implements AutoCloseable {
                     return true;
                 } catch (FilerException e) {
                     boolean isOverdue = context.ticker().since(startNanos).compareTo(FILER_TIMEOUT) > 0;
-                    if (e.reason() != FilerException.Reason.UNREACHABLE || isOverdue) throw e;
+                    if (!e.isUnanswered() || isOverdue) throw e;
                 }
             } while (!context.signals().awaitStop(STOP_POLL_INTERVAL));
         } catch (InterruptedException e) {
