@@ -42,6 +42,12 @@ public final class TlsLayer {
         // BoringSSL would keep announcing the CAs that it started with, and cannot restrict the TLS 1.3 suites.
         if (tls.trust().isPresent() || !tls.cipherSuites().isEmpty() || !OpenSsl.isAvailable())
             return new TlsLayer(() -> jdk);
+        // Netty's defaults include RSA key exchange, which has no forward secrecy and is disabled in the JDK.
+        builder.ciphers(
+                null,
+                (requested, defaults, supported) -> defaults.stream()
+                        .filter(suite -> !suite.startsWith("TLS_RSA_"))
+                        .toArray(String[]::new));
         SslContext boringSsl = built(builder, SslProvider.OPENSSL, tls);
         return new TlsLayer(() ->
                 NATIVE_KEY_TYPES.stream().anyMatch(type -> identity.getServerAliases(type, null) != null)

@@ -2,6 +2,7 @@ package dev.kelpfs.http.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.config.Configuration;
@@ -22,12 +23,17 @@ import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.tls.TestAuthority;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -49,6 +55,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -215,6 +222,59 @@ class TlsTest {
                     }
                 }
             }
+        }
+    }
+
+    /** The JDK disables the suites without forward secrecy, whereas Netty enables them in BoringSSL. */
+    @Test
+    void rejectsRsaKeyExchange() throws Exception {
+        assumeTrue(OpenSsl.isAvailable(), "only BoringSSL can offer such a suite");
+        TestAuthority.Issued issued = AUTHORITY.issue("volume1", TestAuthority.pair("RSA", 2048));
+        files.putAll(Map.of("server.crt", issued.certificate(), "server.key", issued.key()));
+        try (HttpServer server = echo()) {
+            assertThat(answersHello(server, "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"))
+                    .isTrue();
+            assertThat(answersHello(server, "TLS_RSA_WITH_AES_128_GCM_SHA256")).isFalse();
+        }
+    }
+
+    /** Returns whether the server continues a TLS 1.2 handshake that offers one suite. */
+    private static boolean answersHello(HttpServer server, String suite) throws IOException {
+        SSLEngine client = SslContextBuilder.forClient()
+                .sslProvider(SslProvider.OPENSSL)
+                .protocols("TLSv1.2")
+                .ciphers(List.of(suite))
+                .build()
+                .newEngine(UnpooledByteBufAllocator.DEFAULT, "localhost", server.port());
+        ByteBuffer hello = ByteBuffer.allocate(1 << 15);
+        client.wrap(ByteBuffer.allocate(0), hello);
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+            socket.setSoTimeout((int) LIMIT.toMillis());
+            socket.getOutputStream().write(hello.array(), 0, hello.position());
+            // Both records are of the handshake type, unless the server sends an alert.
+            return socket.getInputStream().read() == hello.get(0);
+        }
+    }
+
+    @Test
+    void acceptsOnlyConfiguredProtocolVersions() throws Exception {
+        SSLContext unrestricted = tls().outgoingHttp().tls().orElseThrow().context();
+        for (String version : List.of("1.2", "1.3")) {
+            set("tls.min_version", "TLS " + version);
+            set("tls.max_version", "TLS " + version);
+            try (HttpServer server = echo()) {
+                shakeHands(unrestricted, server, "TLSv" + version);
+                String other = version.equals("1.2") ? "TLSv1.3" : "TLSv1.2";
+                assertThatThrownBy(() -> shakeHands(unrestricted, server, other), other)
+                        .isInstanceOf(IOException.class);
+            }
+        }
+    }
+
+    private static void shakeHands(SSLContext context, HttpServer server, String protocol) throws IOException {
+        try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket("localhost", server.port())) {
+            socket.setEnabledProtocols(new String[] {protocol});
+            socket.startHandshake();
         }
     }
 
