@@ -206,22 +206,27 @@ record DiskServers(DiskLayout layout, boolean holdsMetadata) {
         if (!hasMaster && group.number() > 0 && setup.metricsPort().isPresent())
             own = own.withListeners(
                     own.listeners().withMetrics(setup.metricsPort().getAsInt() + group.number()));
-        int disks = layout.groups().size();
-        VolumeServerConfig config = all.withServer(own)
+        VolumeServerConfig config = withMemoryShare(all, layout.groups().size())
+                .withServer(own)
                 .with(
                         VolumeServerConfig.DIRECTORIES,
                         all.get(VolumeServerConfig.DIRECTORIES).stream()
                                 .filter(directory -> group.directories().contains(directory.path()))
                                 .toList())
                 .with(VolumeServerConfig.SHARES_EVENT_LOOPS, true)
-                .with(VolumeServerConfig.WARMS_UP, all.get(VolumeServerConfig.WARMS_UP) && group.number() == 0)
-                .with(VolumeServerConfig.IMAGE_MEMORY_BYTES, all.get(VolumeServerConfig.IMAGE_MEMORY_BYTES) / disks)
-                .with(
-                        VolumeServerConfig.MANIFEST_MEMORY_BYTES,
-                        all.get(VolumeServerConfig.MANIFEST_MEMORY_BYTES) / disks);
+                .with(VolumeServerConfig.WARMS_UP, all.get(VolumeServerConfig.WARMS_UP) && group.number() == 0);
         if (holdsMetadata && !setup.flags().isGiven("volume.preStopSeconds"))
             config = config.with(VolumeServerConfig.PRE_STOP, Duration.ZERO);
         return placed(VolumeCommand.component(config), group, own, Optional.empty());
+    }
+
+    /** Returns the settings for one of several volume servers that divide the memory of the process. */
+    static VolumeServerConfig withMemoryShare(VolumeServerConfig all, int servers) {
+        return all.with(VolumeServerConfig.BODY_MEMORY_BYTES, all.get(VolumeServerConfig.BODY_MEMORY_BYTES) / servers)
+                .with(VolumeServerConfig.IMAGE_MEMORY_BYTES, all.get(VolumeServerConfig.IMAGE_MEMORY_BYTES) / servers)
+                .with(
+                        VolumeServerConfig.MANIFEST_MEMORY_BYTES,
+                        all.get(VolumeServerConfig.MANIFEST_MEMORY_BYTES) / servers);
     }
 
     private Component filer(ServerSetup setup, CombinedSettings settings, Group group) throws StartException {
