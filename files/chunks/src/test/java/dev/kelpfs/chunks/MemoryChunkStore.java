@@ -29,7 +29,13 @@ final class MemoryChunkStore implements ChunkStore {
         int number = writes.incrementAndGet();
         if (number == failingWrite) throw new IOException("injected failure of write " + number);
         FileId id = new FileId(new VolumeId(1), new NeedleKey(number), new Cookie(7));
-        chunks.put(id, chunk);
+        if (number % 2 == 0) {
+            // Odd writes keep the caller's array, like an abandoned write, so reusing it would corrupt them.
+            chunks.put(id, new StoredForm(chunk.bytes().clone(), chunk.gzipped(), chunk.synced()));
+            chunk.whenUnused().run();
+        } else {
+            chunks.put(id, chunk);
+        }
         return id;
     }
 
