@@ -10,6 +10,7 @@ import dev.kelpfs.core.config.ConfigurationLoader;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.core.config.TextFileReader;
 import dev.kelpfs.disk.Disk;
+import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.flags.FlagValues;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -77,7 +78,7 @@ public final class LocalKeys {
             String text = generate();
             try {
                 disk.createPrivateDirectory(directory);
-                disk.replace(file, ByteBuffer.wrap(text.getBytes(UTF_8)));
+                store(disk, file, text);
             } catch (IOException e) {
                 log().warn(
                                 "cannot store the generated keys in {} ({}), so weed shell and weed mount cannot"
@@ -92,6 +93,19 @@ public final class LocalKeys {
         if (missingKeys(stored).isEmpty()) return stored;
         throw new ConfigurationException(
                 file + " lacks " + String.join(", ", missingKeys(stored)) + "; delete the file to generate new keys");
+    }
+
+    /** Writes a file that only its owner can read, because a directory that already exists may be open to others. */
+    private void store(Disk disk, Path file, String text) throws IOException {
+        // Unique, so that a process that starts at the same time never publishes this one's unfinished file.
+        Path staged = directory.resolve(Long.toHexString(context.random().get().nextLong()) + ".tmp");
+        try (DiskFile out = disk.open(staged, Disk.Open.CREATE_NEW)) {
+            disk.setPermissions(staged, 0600);
+            out.write(ByteBuffer.wrap(text.getBytes(UTF_8)), 0);
+            out.sync();
+        }
+        disk.rename(staged, file);
+        disk.syncDirectory(directory);
     }
 
     private String generate() {

@@ -103,6 +103,10 @@ final class PortProtection implements AutoCloseable {
     }
 
     private static boolean isLoopback(FlagValues flags) {
+        // An empty -ip, as from an unset shell variable, selects the machine's network address.
+        if (flags.isExplicitlySet("ip")
+                && flags.text("ip").isEmpty()
+                && flags.text("ip.bind").isEmpty()) return false;
         try {
             for (String flag : List.of("ip", "ip.bind", "master.ip", "s3.ip.bind", "admin.ip.bind")) {
                 String host = flags.text(flag);
