@@ -87,6 +87,16 @@ class WebsiteIT {
             assertThat(visit(cluster, "HEAD", "/missing")).isEqualTo("404 ");
             assertThat(visit(cluster, "DELETE", "/index.html")).startsWith("405");
 
+            assertThat(send(cluster, "GET", "/", "", "x-forwarded-host", "blog.web.localhost", "if-none-match", "*"))
+                    .isEqualTo("304 ");
+
+            assertThat(send(cluster, "PUT", "/blog?website", CONFIGURATION.replace("error.html", "/error.html")))
+                    .startsWith("200");
+            assertThat(visit(cluster, "GET", "/missing")).isEqualTo("404 error.html");
+            for (String page : List.of("error.html", "index.html"))
+                assertThat(send(cluster, "PUT", "/blog?website", CONFIGURATION.replace(page, "..")))
+                        .as(page)
+                        .startsWith("400");
             assertThat(send(cluster, "PUT", "/blog?website", CONFIGURATION.replace("307", "200")))
                     .contains("InvalidArgument");
             send(

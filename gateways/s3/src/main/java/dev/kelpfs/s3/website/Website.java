@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.website;
 
+import dev.kelpfs.s3.protocol.ObjectAddress;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.UriEncoding;
 import dev.kelpfs.s3.protocol.XmlElement;
@@ -48,7 +49,7 @@ record Website(String index, String error, List<Rule> rules) {
     /**
      * Parses a {@code WebsiteConfiguration}.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception MalformedXML or InvalidArgument
+     * @throws dev.kelpfs.s3.protocol.S3Exception MalformedXML, InvalidArgument, or the error for an invalid key
      */
     static Website parse(byte[] document) {
         XmlElement root = XmlElement.parse(document, "WebsiteConfiguration");
@@ -60,7 +61,7 @@ record Website(String index, String error, List<Rule> rules) {
         }
         String index = text(root.child("IndexDocument"), "Suffix");
         require(!index.isEmpty() && !index.contains("/"), "IndexDocument requires a Suffix without a slash");
-        String error = text(root.child("ErrorDocument"), "Key");
+        String error = ObjectAddress.key(text(root.child("ErrorDocument"), "Key"));
         require(root.child("ErrorDocument").isEmpty() || !error.isEmpty(), "ErrorDocument requires a Key");
         List<XmlElement> rules =
                 root.child("RoutingRules").map(XmlElement::children).orElse(List.of());
@@ -68,7 +69,7 @@ record Website(String index, String error, List<Rule> rules) {
                 rules.size() <= MAX_RULES,
                 "a website has at most " + MAX_RULES + " routing rules, got " + rules.size());
         return new Website(
-                index,
+                ObjectAddress.key(index),
                 error,
                 rules.stream()
                         .map(each -> rule(
