@@ -84,6 +84,95 @@ class CatalogApiIT extends CatalogTestBase {
                 "NotAuthorizedException");
     }
 
+    private static String token(String key) {
+        return post("/v1/oauth/tokens", LOGIN.replace("reader", key) + "secret")
+                .expect(200)
+                .json()
+                .get("access_token")
+                .asString();
+    }
+
+    private static void importServiceAccount(String key, String secret, String actions) {
+        SignedClient iam = new SignedClient(CatalogCluster.s3Url(cluster.local), "iam", "admin");
+        iam.send("POST", "", "Action=ImportUser&Name=parent&Record={'actions':['Admin']}")
+                .expect(200);
+        iam.send(
+                        "POST",
+                        "",
+                        "Action=ImportServiceAccount&Parent=parent&Name=" + key
+                                + "&Record={'credential':{'accessKey':'" + key + "','secretKey':'" + secret + "'}}"
+                                + "&PolicyDocument={'Version':'2012-10-17','Statement':[{'Effect':'Allow','Action':["
+                                + actions + "],'Resource':'*'}]}")
+                .expect(200);
+    }
+
+    @Test
+    void tokensAndVendedCredentialsKeepThePolicyOfAServiceAccount() {
+        String file = append(create("orders"), "a").location();
+        importServiceAccount("limited", "secret", "'s3tables:GetTableData','s3:GetObject'");
+        String token = token("limited");
+
+        get("/" + TABLES + "/orders", token).expect(200);
+        assertError(get("/" + TABLES, token), 403, "ForbiddenException");
+        VendedFileIO io = vended(rest("limited"), "orders");
+        io.send("GET", file, new byte[0]).expect(200);
+        io.send("PUT", file + "2", CONTENT).expect(403);
+    }
+
+    @Test
+    void tokenEndsWhenItsKeyGetsAnotherSecret() {
+        importServiceAccount("rotated", "secret", "'s3tables:*'");
+        String token = token("rotated");
+        get("/" + TABLES, token).expect(200);
+
+        importServiceAccount("rotated", "another", "'s3tables:*'");
+
+        get("/" + TABLES, token).expect(401);
+        post("/v1/oauth/tokens", EXCHANGE + token).expect(401);
+    }
+
+    @Test
+    void locationInAnotherNamespaceNeedsPermissionThere() {
+        Table dropped = create("orders");
+        String register =
+                "{'name': 'taken', 'metadata-location': '" + metadata(dropped).metadataFileLocation() + "'}";
+        catalog.dropTable(id("orders"), false);
+        catalog.createNamespace(Namespace.of("team"));
+        SignedClient team = rest("team");
+        String own = "v1/lake/namespaces/team/";
+        String create = "{'name': 'own', 'schema': {'type': 'struct', 'fields': []}, 'location': '%s'}";
+
+        team.send("POST", own + "register", register).expect(403);
+        team.send("POST", own + "tables", create.formatted(dropped.location())).expect(403);
+        team.send("POST", own + "tables", create.formatted("s3://lake/team/place"))
+                .expect(200);
+        team.send(
+                        "POST",
+                        own + "tables/own",
+                        "{'requirements': [], 'updates': [{'action': 'set-properties', 'updates': {'write.data.path': '"
+                                + dropped.location() + "'}}]}")
+                .expect(403);
+        rest.send("POST", own + "register", register).expect(200);
+    }
+
+    @Test
+    void s3TablesApiChecksTheResourceThatItActsOn() {
+        catalog.createNamespace(Namespace.of("team"));
+        SignedClient team = new SignedClient(aws.endpoint(), "s3tables", "team", CatalogCluster.SECRET, "");
+        String table = "{'name': 'own', 'format': 'ICEBERG'}";
+        String ownArn = "?tableArn=" + ARN + "%2Ftable%2Fteam%2Fown";
+        team.send("PUT", "tables/" + ARN + "/team", table).expect(200);
+
+        team.send("GET", "get-table" + ownArn).expect(200);
+        team.send("GET", "get-table?tableBucketARN=" + ARN + "&namespace=team&name=own")
+                .expect(200);
+        team.send("GET", "tables/" + ARN + "?namespace=team").expect(200);
+        team.send("GET", "tables/" + ARN + ownArn).expect(403);
+        team.send("PUT", "tables/" + ARN + "/sales" + ownArn, table).expect(403);
+        team.send("DELETE", "namespaces/" + ARN + "/sales" + ownArn).expect(403);
+        team.send("DELETE", "buckets/" + ARN + "/policy?namespace=team").expect(403);
+    }
+
     @Test
     void vendedCredentialsReachOnlyTheTableWithTheCallersPermissions() throws IOException {
         Table orders = create("orders");

@@ -47,6 +47,8 @@ final class CatalogCluster implements AutoCloseable {
               {"name": "admin", "credentials": [{"accessKey": "admin", "secretKey": "secret"}], "actions": ["Admin"]},
               {"name": "reader", "credentials": [{"accessKey": "reader", "secretKey": "secret"}],
                "actions": ["Read:lake", "List:lake"]},
+              {"name": "team", "credentials": [{"accessKey": "team", "secretKey": "secret"}],
+               "actions": ["Admin:lake/team/*"]},
               {"name": "stranger", "credentials": [{"accessKey": "stranger", "secretKey": "secret"}],
                "actions": ["Admin:other"]}]}""";
 

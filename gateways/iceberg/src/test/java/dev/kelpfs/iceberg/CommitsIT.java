@@ -282,6 +282,10 @@ class CommitsIT extends CatalogTestBase {
         String metadataFile = metadata(dropped).metadataFileLocation();
         catalog.dropTable(id("dropped"), false);
         catalog.registerTable(id("a-registered"), metadataFile);
+        Table gone = create("gone");
+        DataFile ofDropped = append(gone, "a");
+        catalog.dropTable(id("gone"), false);
+        catalog.buildTable(id("b-reused"), SCHEMA).withLocation(gone.location()).create();
 
         CatalogSettings often = new CatalogSettings("", Duration.ofHours(1), "", Duration.ofMillis(100));
         S3Server future = cluster.startGateway(config -> config.with(S3Config.CATALOG, often), later);
@@ -293,7 +297,7 @@ class CommitsIT extends CatalogTestBase {
             assertThat(metadata(table).snapshots()).hasSize(5);
             assertThat(cluster.exists(replaced.location())).isFalse();
             assertThat(cluster.exists(orphan.location())).isFalse();
-            for (DataFile file : List.of(kept, recent, unrelated, ofRegistered))
+            for (DataFile file : List.of(kept, recent, unrelated, ofRegistered, ofDropped))
                 assertThat(cluster.exists(file.location())).as(file.location()).isTrue();
             assertThat(catalog.loadTable(id("orders")).newScan().planFiles()).hasSize(6);
 

@@ -68,6 +68,11 @@ public final class TableLocations {
         return false;
     }
 
+    /** Returns whether a key is in a namespace's directory, or in the one that has its generated locations. */
+    public static boolean isInNamespace(String key, NamespaceName namespace) {
+        return isWithin(key, List.of(namespace.toString(), plain(namespace.toString())));
+    }
+
     /** Returns whether a directory has the form that the catalog generates, so that nothing but its table uses it. */
     public static boolean isGenerated(String key) {
         return GENERATED.matcher(key).matches();

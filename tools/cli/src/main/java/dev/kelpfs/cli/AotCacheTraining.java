@@ -95,6 +95,8 @@ public final class AotCacheTraining {
                 "-volume.port=" + volumePort,
                 "-filer.port=" + filerPort,
                 "-s3.port=" + gatewayPort,
+                // A real server may be starting at the same time, and would find the default port taken.
+                "-s3.port.iceberg=0",
                 "-volume.preStopSeconds=0"));
         try {
             new AotTrainingClient(masters.getFirst()).run();

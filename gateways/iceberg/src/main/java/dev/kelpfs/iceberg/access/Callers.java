@@ -1,10 +1,12 @@
 package dev.kelpfs.iceberg.access;
 
+import dev.kelpfs.core.Hashes;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.http.PercentCoding;
 import dev.kelpfs.http.Query;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
+import dev.kelpfs.identity.AccessKey;
 import dev.kelpfs.identity.CallerKeys;
 import dev.kelpfs.identity.Identities.KeyHolder;
 import dev.kelpfs.identity.Identity;
@@ -27,7 +29,8 @@ import java.util.Set;
 
 /**
  * Authenticates requests by their signature or OAuth2 token, and issues such tokens. A token is a session token followed
- * by the session's secret, so every gateway accepts it, and it ends with the access key that requested it. Thread-safe.
+ * by a proof of two secrets: the session's and that of the access key that requested it. So every gateway accepts it, and
+ * it ends when that key is deleted or gets another secret. Thread-safe.
  *
  * <p>Source: RFC 6749, section 4.4; RFC 8693.
  */
@@ -101,12 +104,11 @@ public final class Callers {
                 .putClaims(OAUTH_CLAIM, "true")
                 .setIssued(now)
                 .setExpires(now + seconds));
+        Optional<String> proof = proof(caller.session(), signed.key());
+        if (proof.isEmpty()) return error(401, "invalid_client", "The access key has been deleted");
         return Response.json(
                         200,
-                        JsonObject.of(json -> json.put(
-                                        "access_token",
-                                        signed.token() + "."
-                                                + urlSafe(signed.key().secret()))
+                        JsonObject.of(json -> json.put("access_token", signed.token() + "." + proof.get())
                                 .put("token_type", "bearer")
                                 .put("issued_token_type", "urn:ietf:params:oauth:token-type:access_token")
                                 .put("expires_in", seconds)))
@@ -144,7 +146,9 @@ public final class Callers {
                 .session(parts[0])
                 .filter(session -> parts.length == 2 && session.containsClaims(OAUTH_CLAIM))
                 .flatMap(session -> holder(session.getAccessKey(), parts[0])
-                        .filter(holder -> isSame(urlSafe(holder.key().secret()), parts[1]))
+                        .filter(holder -> proof(session, holder.key())
+                                .filter(proof -> isSame(proof, parts[1]))
+                                .isPresent())
                         .map(holder -> caller(request, holder.identity(), session)))
                 .orElseThrow(() -> Reason.UNAUTHENTICATED.failure("The token is invalid or has expired"));
     }
@@ -185,8 +189,15 @@ public final class Callers {
                 .build();
     }
 
-    private static String urlSafe(String base64) {
-        return base64.replace('+', '-').replace('/', '_');
+    /** Returns the second part of a token, or empty if the access key that requested it no longer exists. */
+    private Optional<String> proof(IamSession session, AccessKey sessionKey) {
+        return identities
+                .get()
+                .holderOf(session.getUserKey())
+                .map(user -> Hashes.hmacSha256(
+                        sessionKey.secret().getBytes(StandardCharsets.UTF_8),
+                        user.key().secret().getBytes(StandardCharsets.UTF_8)))
+                .map(Base64.getUrlEncoder().withoutPadding()::encodeToString);
     }
 
     private static boolean isSame(String secret, String sent) {

@@ -15,6 +15,7 @@ import dev.kelpfs.tables.TableCatalog;
 import dev.kelpfs.tables.TableEntry;
 import dev.kelpfs.tables.TableException;
 import dev.kelpfs.tables.TableException.Reason;
+import dev.kelpfs.tables.TableLocations;
 import dev.kelpfs.tables.TableName;
 import java.io.IOException;
 import java.util.List;
@@ -117,6 +118,15 @@ public final class TableAccess {
         public void requireCommit(TableName table) throws IOException {
             require(TableAction.PUT_TABLE_DATA, table);
             require(TableAction.UPDATE_TABLE_METADATA_LOCATION, table);
+        }
+
+        /**
+         * Requires what it takes to give a table or view a directory. The catalog reads and deletes the files in it, which may be
+         * those of a dropped table, so the directory of another namespace needs the permission to create tables there.
+         */
+        public void requireLocation(TableName table, String key) {
+            if (TableLocations.isInNamespace(key, table.namespace())) return;
+            require(TableAction.CREATE_TABLE, NamespaceName.parse(bucket, key.substring(0, key.indexOf('/'))));
         }
 
         /** Requires what it takes to rename a table or view. */

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -24,14 +25,35 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * An authenticated request of the S3 Tables API.
  *
- * @param variables the variable segments of the path
+ * @param variables the variable segments of the path, and the query parameters that name the operation's resource
  */
 record AwsCall(Request request, JsonNode body, Map<String, String> variables, Caller caller, TableAccess permissions) {
     private static final int MAX_PAGE_SIZE = 1000;
+    private static final Set<String> RESOURCE_PARAMETERS =
+            Set.of("resourceArn", "tableArn", "tableBucketARN", "namespace", "name");
+
+    /**
+     * Returns the variables of a call. Only two operations name their resource in the query. For the others, a query or an
+     * empty segment would have permissions checked on another resource than the one that they act on.
+     */
+    static Map<String, String> variables(Request request, TableAction action, Map<String, String> path) {
+        if (path.containsValue(""))
+            throw Reason.INVALID.failure("Expected no empty segment in the path, got " + request.rawPath());
+        Map<String, String> variables = new HashMap<>(path);
+        Set<String> inQuery = switch (action) {
+            case GET_TABLE -> path.isEmpty() ? RESOURCE_PARAMETERS : Set.of();
+            case LIST_TABLES -> Set.of("namespace");
+            default -> Set.of();
+        };
+        for (String name : inQuery) request.parameter(name).ifPresent(value -> variables.put(name, value));
+        return variables;
+    }
 
     /** Returns a parameter from the path or the query, or an empty string. */
     String parameter(String name) {
-        return variables.getOrDefault(name, request.parameter(name).orElse(""));
+        return RESOURCE_PARAMETERS.contains(name)
+                ? variables.getOrDefault(name, "")
+                : variables.getOrDefault(name, request.parameter(name).orElse(""));
     }
 
     /** Returns a member of the body, which must be a non-empty string. */

@@ -17,6 +17,7 @@ import dev.kelpfs.tables.TableCatalog;
 import dev.kelpfs.tables.TableException.Reason;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
@@ -49,7 +50,9 @@ public final class S3TablesApi {
             exchange.call(route.handler().action().toString(), Optional.of(caller.identity()));
             JsonNode json = TableChange.checked(
                     () -> JsonTree.object(body.length == 0 ? "{}" : new String(body, StandardCharsets.UTF_8)));
-            return route.handler().handler().handle(new AwsCall(request, json, route.variables(), caller, access));
+            Map<String, String> variables =
+                    AwsCall.variables(request, route.handler().action(), route.variables());
+            return route.handler().handler().handle(new AwsCall(request, json, variables, caller, access));
         } catch (IOException | RuntimeException e) {
             Failure failure = Failure.of(request, e);
             ErrorType error = errorType(failure);

@@ -10,6 +10,7 @@ import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.iceberg.access.TableAccess;
 import dev.kelpfs.iceberg.route.Router;
+import dev.kelpfs.iceberg.table.Author;
 import dev.kelpfs.iceberg.table.TableChange;
 import dev.kelpfs.tables.NamespaceName;
 import dev.kelpfs.tables.TableCatalog;
@@ -80,6 +81,10 @@ record RestCall(Request request, byte[] body, Map<String, String> variables, Tab
 
     String account() {
         return access.caller().account();
+    }
+
+    Author author() {
+        return new Author(account(), access::requireLocation);
     }
 
     NamespaceName namespace() {

@@ -55,8 +55,8 @@ record TableRoutes(Tables tables, VendedCredentials credentials) {
                 Objects.requireNonNullElse(request.writeOrder(), SortOrder.unsorted()),
                 Optional.ofNullable(request.location()).filter(location -> !location.isEmpty()),
                 request.properties()));
-        if (!request.stageCreate()) return describe(call, tables.create(name, definition, call.account(), Map.of()));
-        Tables.Staged staged = tables.stage(name, definition);
+        if (!request.stageCreate()) return describe(call, tables.create(name, definition, call.author(), Map.of()));
+        Tables.Staged staged = tables.stage(name, definition, call.author());
         return withMetadata(LoadedTable.toJson(staged.metadata()), storage(call, name, staged.locations(), false));
     }
 
@@ -65,7 +65,7 @@ record TableRoutes(Tables tables, VendedCredentials credentials) {
         RegisterTableRequest request = call.parse(RegisterTableRequest.class);
         TableName name = call.namespace().table(request.name());
         if (request.overwrite()) call.access().requireCommit(name);
-        return describe(call, tables.register(name, request.metadataLocation(), request.overwrite(), call.account()));
+        return describe(call, tables.register(name, request.metadataLocation(), request.overwrite(), call.author()));
     }
 
     private Response load(RestCall call) throws IOException {
@@ -91,7 +91,7 @@ record TableRoutes(Tables tables, VendedCredentials credentials) {
 
     private Response commit(RestCall call) throws IOException {
         TableChange change = authorized(call, call.table(), call.parse(UpdateTableRequest.class));
-        LoadedTable table = tables.commit(List.of(change), call.account()).getFirst();
+        LoadedTable table = tables.commit(List.of(change), call.author()).getFirst();
         return withMetadata(
                 table.json(), object().put("metadata-location", table.entry().metadataLocation()));
     }
@@ -101,7 +101,7 @@ record TableRoutes(Tables tables, VendedCredentials credentials) {
         for (UpdateTableRequest request :
                 call.parse(CommitTransactionRequest.class).tableChanges())
             changes.add(authorized(call, call.table(request.identifier()), request));
-        tables.commit(changes, call.account());
+        tables.commit(changes, call.author());
         return RestCall.noContent();
     }
 

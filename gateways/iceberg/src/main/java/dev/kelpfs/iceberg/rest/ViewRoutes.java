@@ -27,7 +27,7 @@ record ViewRoutes(Views views) {
         call.access().require(TableAction.CREATE_TABLE, call.namespace());
         CreateViewRequest request = call.parse(CreateViewRequest.class);
         try {
-            return describe(views.create(call.namespace().table(request.name()), request, call.account()));
+            return describe(views.create(call.namespace().table(request.name()), request, call.author()));
         } catch (TableException e) {
             if (e.reason() != TableException.Reason.INVALID) throw e;
             // Iceberg's client leaves the validation of a definition to the server, and its callers expect this type.
@@ -39,7 +39,7 @@ record ViewRoutes(Views views) {
         call.access().require(TableAction.CREATE_TABLE, call.namespace());
         RegisterViewRequest request = call.parse(RegisterViewRequest.class);
         return describe(
-                views.register(call.namespace().table(request.name()), request.metadataLocation(), call.account()));
+                views.register(call.namespace().table(request.name()), request.metadataLocation(), call.author()));
     }
 
     private Response load(RestCall call) throws IOException {
@@ -50,7 +50,8 @@ record ViewRoutes(Views views) {
     private Response commit(RestCall call) throws IOException {
         call.access().requireCommit(call.table());
         UpdateTableRequest request = call.parse(UpdateTableRequest.class);
-        return describe(views.commit(new TableChange(call.table(), request.requirements(), request.updates())));
+        return describe(
+                views.commit(new TableChange(call.table(), request.requirements(), request.updates()), call.author()));
     }
 
     private static Response describe(LoadedView view) {

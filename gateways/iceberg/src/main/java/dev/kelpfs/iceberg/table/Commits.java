@@ -69,14 +69,13 @@ record Commits(TableCatalog catalog, MetadataFiles files, ProtectedFiles protect
     /**
      * Commits versions of tables in one bucket, all or none.
      *
-     * @param account the id of the caller's account
      * @param deletesExpired whether to delete the files of the snapshots that they remove
      */
-    List<LoadedTable> commit(List<Draft> drafts, String account, boolean deletesExpired) throws IOException {
+    List<LoadedTable> commit(List<Draft> drafts, Author author, boolean deletesExpired) throws IOException {
         List<Prepared> prepared = new ArrayList<>();
         List<TableEntry> entries;
         try {
-            for (Draft draft : drafts) prepared.add(prepare(draft, account));
+            for (Draft draft : drafts) prepared.add(prepare(draft, author));
             entries = catalog.pointers()
                     .commit(prepared.stream().map(Prepared::update).toList());
         } catch (TableException e) {
@@ -90,16 +89,17 @@ record Commits(TableCatalog catalog, MetadataFiles files, ProtectedFiles protect
         return committed;
     }
 
-    private Prepared prepare(Draft draft, String account) throws IOException {
+    private Prepared prepare(Draft draft, Author author) throws IOException {
         String bucket = draft.name.bucket();
         TableMetadata next = draft.next;
         Placement placement = draft.placement();
+        author.requireLocations(draft.name, placement.chosen());
         // The commit checks this again, but nothing may be written into another table's location before that.
         catalog.pointers().requireUnused(draft.name, placement.chosen());
         boolean isCreatedHere = draft.base.isEmpty()
                 ? !draft.isWritten()
                 : draft.entry.orElseThrow().isCreatedHere();
-        Attribution attribution = new Attribution(LoadedTable.uuid(next), account, isCreatedHere, draft.tags);
+        Attribution attribution = new Attribution(LoadedTable.uuid(next), author.account(), isCreatedHere, draft.tags);
         Reference mark = attribution.referenceAfter(draft.entry);
         List<String> added = new ArrayList<>();
         if (draft.base.isPresent()

@@ -1,6 +1,7 @@
 package dev.kelpfs.iceberg.table;
 
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.entry.TableAttributes.Reference;
 import dev.kelpfs.tables.CatalogEntry;
 import dev.kelpfs.tables.NamespaceName;
 import dev.kelpfs.tables.TableCatalog;
@@ -90,7 +91,7 @@ public final class Maintenance {
                     .put("lastRunTimestamp", clock.instant().toString());
             try {
                 if (job == MaintenanceJob.SNAPSHOT_EXPIRY)
-                    tables.expire(table.id(), metadata -> expired(table, metadata));
+                    tables.expire(table.id(), current -> expired(bucket, current));
                 else removeOrphans(bucket, table);
                 outcome.put("status", "Successful");
             } catch (IOException | RuntimeException e) {
@@ -119,9 +120,12 @@ public final class Maintenance {
     }
 
     /** Returns the metadata without its expired snapshots. The table's properties take precedence over the settings. */
-    private TableMetadata expired(TableEntry table, TableMetadata metadata) {
-        if (!ProtectedFiles.ownsFiles(metadata)) return metadata;
+    private TableMetadata expired(CatalogEntry bucket, LoadedTable current) {
+        TableEntry table = current.entry();
+        TableMetadata metadata = current.metadata();
         MaintenanceJob job = MaintenanceJob.SNAPSHOT_EXPIRY;
+        // Another table may have been registered under this name since it was listed.
+        if (!ProtectedFiles.ownsFiles(metadata) || !job.isEnabled(bucket, table)) return metadata;
         long maxAgeMillis = metadata.propertyAsLong(
                 TableProperties.MAX_SNAPSHOT_AGE_MS,
                 Duration.ofHours(job.setting(table, "maxSnapshotAgeHours")).toMillis());
@@ -154,13 +158,19 @@ public final class Maintenance {
                 .toList();
         Duration grace = Duration.ofDays(MaintenanceJob.ORPHAN_REMOVAL.setting(bucket, "unreferencedDays"));
         long before = clock.instant().minus(grace).getEpochSecond();
+        String id = table.reference().tableId();
         Set<String> candidates = new HashSet<>();
         for (String location : locations) {
             catalog.files(bucket.name()).walk(location, (key, file) -> {
                 // A copy may have kept its modification time, so the creation time counts too.
                 long written = Math.max(
                         file.getAttributes().getMtime(), file.getAttributes().getCrtime());
-                if (written < before && !key.endsWith("/version-hint.text")) candidates.add(key);
+                // A client may have chosen the generated location of a dropped table, whose files still have its mark.
+                boolean isForeign = !isRequested
+                        && Reference.of(file)
+                                .filter(mark -> !mark.tableId().equals(id))
+                                .isPresent();
+                if (written < before && !isForeign && !key.endsWith("/version-hint.text")) candidates.add(key);
                 if (candidates.size() == MAX_CANDIDATES) removeOrphans(table, candidates);
             });
         }

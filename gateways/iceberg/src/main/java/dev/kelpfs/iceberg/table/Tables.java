@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
 
@@ -62,7 +62,7 @@ public final class Tables {
             if (entry.definition().isMissingNode())
                 throw Reason.NO_TABLE.failure("Table " + name + " has neither a schema nor a metadata location yet");
             Draft draft = draft(name, Optional.of(entry), TableDefinition.parse(entry.definition()), Map.of());
-            return () -> commit(draft, entry.owner());
+            return () -> commit(draft, Author.catalog(entry));
         });
     }
 
@@ -90,20 +90,21 @@ public final class Tables {
         return TableChange.requireSupported(files.read(bucket, url, TableMetadataParser::fromJson));
     }
 
-    public LoadedTable create(TableName name, TableDefinition definition, String account, Map<String, String> tags)
+    public LoadedTable create(TableName name, TableDefinition definition, Author author, Map<String, String> tags)
             throws IOException {
         return Conflicts.retry(() -> {
             catalog.requireAbsent(name, TableKind.TABLE);
             Draft draft = draft(name, Optional.empty(), definition, tags);
-            return () -> commit(draft, account);
+            return () -> commit(draft, author);
         });
     }
 
     /** Returns the metadata that a new table would have. Stores nothing; a later commit creates the table. */
-    public Staged stage(TableName name, TableDefinition definition) throws IOException {
+    public Staged stage(TableName name, TableDefinition definition, Author author) throws IOException {
         catalog.requireAbsent(name, TableKind.TABLE);
         Draft draft = draft(name, Optional.empty(), definition, Map.of());
         Placement placement = draft.placement();
+        author.requireLocations(name, placement.chosen());
         catalog.pointers().requireUnused(name, placement.chosen());
         return new Staged(draft.next(), placement.all());
     }
@@ -119,18 +120,18 @@ public final class Tables {
     }
 
     /** Creates a table from an existing metadata file, or points an existing one to it if {@code overwrites} is set. */
-    public LoadedTable register(TableName name, String url, boolean overwrites, String account) throws IOException {
+    public LoadedTable register(TableName name, String url, boolean overwrites, Author author) throws IOException {
         return Conflicts.retry(() -> {
             Optional<TableEntry> entry = catalog.find(name)
                     .filter(found -> overwrites && found.kind() == TableKind.TABLE && found.isIceberg());
             if (entry.isEmpty()) catalog.requireAbsent(name, TableKind.TABLE);
             Draft draft = new Draft(name, entry, Optional.empty(), readOwn(name, url), Optional.empty(), Map.of());
-            return () -> commit(draft, account);
+            return () -> commit(draft, author);
         });
     }
 
     /** Commits a metadata file that the client has written, unless the table has changed since it had this token. */
-    public LoadedTable moveTo(TableName name, String versionToken, String url) throws IOException {
+    public LoadedTable moveTo(TableName name, String versionToken, String url, Author author) throws IOException {
         TableEntry entry = catalog.require(name, TableKind.TABLE);
         // A repeated request, whose first response was lost.
         if (entry.metadataLocation().equals(url)) return load(entry);
@@ -139,7 +140,7 @@ public final class Tables {
         Draft draft = entry.metadataLocation().isEmpty()
                 ? new Draft(name, Optional.of(entry), Optional.empty(), next, Optional.empty(), Map.of())
                 : Draft.of(load(entry), next);
-        return commit(draft, entry.owner());
+        return commit(draft, author);
     }
 
     /** Reads a file that a client names, unless it belongs to another table. */
@@ -154,7 +155,7 @@ public final class Tables {
      *
      * @return the tables, in the order of the changes
      */
-    public List<LoadedTable> commit(List<TableChange> changes, String account) throws IOException {
+    public List<LoadedTable> commit(List<TableChange> changes, Author author) throws IOException {
         long tables = changes.stream().map(TableChange::name).distinct().count();
         if (tables != changes.size() || tables == 0 || tables > MAX_TABLES_PER_COMMIT)
             throw Reason.INVALID.failure(
@@ -179,7 +180,7 @@ public final class Tables {
                 return () -> current(changes);
             }
             if (drafts.size() == 1 && drafts.getFirst().isWritten()) return () -> List.copyOf(bases.values());
-            return () -> remember(commits.commit(drafts, account, false));
+            return () -> remember(commits.commit(drafts, author, false));
         });
     }
 
@@ -226,18 +227,18 @@ public final class Tables {
     }
 
     /** Commits the removal of snapshots, and deletes the files that only they reference. */
-    void expire(TableName name, UnaryOperator<TableMetadata> removal) throws IOException {
+    void expire(TableName name, Function<LoadedTable, TableMetadata> removal) throws IOException {
         Conflicts.retry(() -> {
             LoadedTable base = load(name);
-            Draft draft = Draft.of(base, removal.apply(base.metadata()));
+            Draft draft = Draft.of(base, removal.apply(base));
             return () -> draft.isWritten()
                     ? List.of()
-                    : remember(commits.commit(List.of(draft), base.entry().owner(), true));
+                    : remember(commits.commit(List.of(draft), Author.catalog(base.entry()), true));
         });
     }
 
-    private LoadedTable commit(Draft draft, String account) throws IOException {
-        return remember(commits.commit(List.of(draft), account, false)).getFirst();
+    private LoadedTable commit(Draft draft, Author author) throws IOException {
+        return remember(commits.commit(List.of(draft), author, false)).getFirst();
     }
 
     private List<LoadedTable> remember(List<LoadedTable> tables) {

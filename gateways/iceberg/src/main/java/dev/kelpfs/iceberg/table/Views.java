@@ -45,7 +45,7 @@ public final class Views {
         return files.read(name.bucket(), url, ViewMetadataParser::fromJson);
     }
 
-    public LoadedView create(TableName name, CreateViewRequest request, String account) throws IOException {
+    public LoadedView create(TableName name, CreateViewRequest request, Author author) throws IOException {
         return Conflicts.retry(() -> {
             catalog.requireAbsent(name, TableKind.VIEW);
             String generated = TableLocations.url(name.bucket(), catalog.newLocation(name));
@@ -55,38 +55,42 @@ public final class Views {
                     .setCurrentVersion(request.viewVersion(), request.schema())
                     .build());
             List<String> trusted = request.location() == null ? List.of(generated) : List.of();
-            return () -> commit(name, Optional.empty(), trusted, view, account);
+            return () -> commit(name, Optional.empty(), trusted, view, author);
         });
     }
 
     /** Creates a view from an existing metadata file. */
-    public LoadedView register(TableName name, String url, String account) throws IOException {
+    public LoadedView register(TableName name, String url, Author author) throws IOException {
         return Conflicts.retry(() -> {
             catalog.requireAbsent(name, TableKind.VIEW);
             catalog.pointers().requireUnused(name, List.of(TableLocations.requireDirectory(name.bucket(), url)));
             ViewMetadata view = read(name, url);
-            return () -> commit(name, Optional.empty(), List.of(), view, account);
+            return () -> commit(name, Optional.empty(), List.of(), view, author);
         });
     }
 
-    public LoadedView commit(TableChange change) throws IOException {
+    public LoadedView commit(TableChange change, Author author) throws IOException {
         return Conflicts.retry(() -> {
             LoadedView base = load(change.name());
             ViewMetadata next = change.applyTo(base.metadata);
             if (next.changes().isEmpty()) return () -> base;
-            return () -> commit(change.name(), Optional.of(base.entry), urls(base.metadata), next, base.entry.owner());
+            return () -> commit(change.name(), Optional.of(base.entry), urls(base.metadata), next, author);
         });
     }
 
     private LoadedView commit(
-            TableName name, Optional<TableEntry> base, List<String> trusted, ViewMetadata next, String account)
+            TableName name, Optional<TableEntry> base, List<String> trusted, ViewMetadata next, Author author)
             throws IOException {
         String bucket = name.bucket();
         Placement placement = Placement.of(bucket, base, trusted, urls(next));
+        author.requireLocations(name, placement.chosen());
         catalog.pointers().requireUnused(name, placement.chosen());
         boolean isWritten = base.isEmpty() && next.metadataFileLocation() != null;
         Attribution attribution = new Attribution(
-                next.uuid(), account, base.map(TableEntry::isCreatedHere).orElse(!isWritten), Map.of());
+                next.uuid(),
+                author.account(),
+                base.map(TableEntry::isCreatedHere).orElse(!isWritten),
+                Map.of());
         Reference mark = attribution.referenceAfter(base);
         byte[] json = ViewMetadataParser.toJson(next).getBytes(StandardCharsets.UTF_8);
         String url = isWritten

@@ -39,8 +39,14 @@ final class SessionIdentity {
                     .map(role -> Identity.ofRole(role, rolePrincipal(role, session, keys, limits(session, all))));
         }
         if (!session.getProvider().isEmpty()) return Optional.of(webIdentity(session, keys, all));
-        if (!session.getFederated())
-            return user.map(known -> known.as(known.principal().inSession(keys, limits(session, all))));
+        if (!session.getFederated()) {
+            return user.map(known -> {
+                // The key of a service account may have a policy of its own, which its sessions must keep.
+                List<Policy> limits = new ArrayList<>(known.principal().limits().all());
+                limits.addAll(limits(session, all));
+                return known.as(known.principal().inSession(keys, limits));
+            });
+        }
         return user.map(known ->
                 known.as(federatedPrincipal(known.principal().account(), session, keys, limits(session, all))));
     }
