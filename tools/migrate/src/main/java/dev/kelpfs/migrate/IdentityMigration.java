@@ -139,9 +139,8 @@ final class IdentityMigration {
                         .put("expiration", expiration)
                         .put("disabled", isDisabled(account))
                         .toString());
-        JsonNode limit = account.path("sessionPolicy");
-        if (!limit.path("Statement").isEmpty())
-            form.put("PolicyDocument", MinioPolicy.of(limit).document());
+        MinioPolicy.ofServiceAccount(account.path("sessionPolicy"))
+                .ifPresent(limit -> form.put("PolicyDocument", limit.document()));
         if (store("ServiceAccount", "service account", key, form)) report.add(Count.IDENTITIES, 1);
     }
 
