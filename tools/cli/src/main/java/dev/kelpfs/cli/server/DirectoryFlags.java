@@ -78,6 +78,12 @@ final class DirectoryFlags {
         }
         Path directory = text.isEmpty() ? context.temporaryDirectory() : expand(setting, text);
         Disk disk = context.disk().get();
+        // A running MinIO would serve Kelp's directories as buckets, and Kelp would write into buckets of their names.
+        if (disk.exists(directory.resolve(".minio.sys"))) {
+            throw new StartException("directory " + directory + " for " + setting
+                    + " holds MinIO's data, which Kelp cannot read; choose an empty directory, and copy the buckets"
+                    + " with weed migrate (docs/moving-from-minio.md)");
+        }
         boolean isNew = !disk.exists(directory);
         try {
             disk.createDirectories(directory);
