@@ -3,6 +3,7 @@ package dev.kelpfs.filesystem.remote;
 import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.object.VersionFolder;
 import dev.kelpfs.namespace.DirectoryLoader;
 import dev.kelpfs.namespace.EntryEdit;
 import dev.kelpfs.namespace.Namespace;
@@ -151,7 +152,11 @@ final class RemoteListings implements DirectoryLoader {
                     .listLevel(
                             location.bucket(),
                             prefix,
-                            object -> putFile(directory, object.key().substring(prefix.length()), location, object),
+                            object -> {
+                                String name = object.key().substring(prefix.length());
+                                if (isFirst) putFile(directory, name, location, object);
+                                else refreshFile(directory, name, location, object);
+                            },
                             common -> putDirectory(directory, common.substring(prefix.length(), common.length() - 1)));
         } catch (IOException e) {
             // Otherwise every request would wait for the unreachable storage.
@@ -170,6 +175,30 @@ final class RemoteListings implements DirectoryLoader {
         });
     }
 
+    /** Like {@link #putFile}, in a directory that clients and write-back may have changed since it was listed. */
+    private void refreshFile(EntryPath directory, String name, Location location, RemoteObject object)
+            throws IOException {
+        if (!isUsable(directory, name)) return;
+        EntryPath path = directory.child(name);
+        Optional<Entry> seen = namespace.find(path);
+        Action action = MetadataRule.decide(object, seen);
+        if (action != Action.CREATE && action != Action.UPDATE) return;
+        // Write-back stores the latest version under the key, whereas the entry at the path is the null version.
+        String versions = path + VersionFolder.SUFFIX;
+        if (EntryPath.isCanonical(versions)
+                && namespace.find(EntryPath.parse(versions)).isPresent()) return;
+        boolean isCurrent = storages.storage(location.storage())
+                .find(location.bucket(), object.key())
+                .filter(now -> now.etag().equals(object.etag()))
+                .isPresent();
+        if (!isCurrent) return;
+        edit(
+                path,
+                current -> current.isEmpty() || current.equals(seen)
+                        ? MetadataRule.file(location, object)
+                        : current.get());
+    }
+
     private void putDirectory(EntryPath directory, String name) throws IOException {
         Entry created = Entry.newBuilder()
                 .setIsDirectory(true)
@@ -182,13 +211,15 @@ final class RemoteListings implements DirectoryLoader {
     }
 
     private void put(EntryPath directory, String name, EntryEdit edit) throws IOException {
+        if (isUsable(directory, name)) edit(directory.child(name), edit);
+    }
+
+    private static boolean isUsable(EntryPath directory, String name) {
         // Some clients store an empty directory as a key with a trailing slash.
-        if (name.isEmpty()) return;
-        if (!EntryPath.isCanonical(directory + "/" + name)) {
-            LOG.warn("skipping an object in {} whose key is not a valid path", directory);
-            return;
-        }
-        edit(directory.child(name), edit);
+        if (name.isEmpty()) return false;
+        if (EntryPath.isCanonical(directory + "/" + name)) return true;
+        LOG.warn("skipping an object in {} whose key is not a valid path", directory);
+        return false;
     }
 
     private void stamp(EntryPath directory) throws IOException {

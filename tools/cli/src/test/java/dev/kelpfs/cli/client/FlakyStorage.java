@@ -50,6 +50,7 @@ final class FlakyStorage implements AutoCloseable {
     }
 
     private final Map<String, Stored> objects = new ConcurrentHashMap<>();
+    private final Map<String, Stored> outdated = new ConcurrentHashMap<>();
     private final Map<String, Integer> requests = new ConcurrentHashMap<>();
     private final Set<String> forbidden = ConcurrentHashMap.newKeySet();
     private final AtomicInteger reads = new AtomicInteger();
@@ -78,6 +79,11 @@ final class FlakyStorage implements AutoCloseable {
      */
     void store(String key, byte[] content, Instant time) {
         objects.put(key, new Stored(content, time.truncatedTo(ChronoUnit.SECONDS)));
+    }
+
+    /** Makes listings describe an existing object by earlier content, as a listing that began before a write does. */
+    void listAs(String key, byte[] content) {
+        outdated.put(key, new Stored(content, Instant.EPOCH.plusSeconds(1)));
     }
 
     /** Deletes an object directly, without a request. */
@@ -132,8 +138,9 @@ final class FlakyStorage implements AutoCloseable {
                 boolean hasDelimiter =
                         String.valueOf(exchange.getRequestURI().getQuery()).contains("delimiter=/");
                 Set<String> common = new TreeSet<>();
-                objects.forEach((key, object) -> {
+                objects.forEach((key, current) -> {
                     if (!key.startsWith(start)) return;
+                    Stored object = outdated.getOrDefault(key, current);
                     int slash = hasDelimiter ? key.indexOf('/', start.length()) : -1;
                     if (slash >= 0) common.add(key.substring(0, slash + 1));
                     else list.append(ITEM.formatted(key, object.etag(), object.content.length, object.time));

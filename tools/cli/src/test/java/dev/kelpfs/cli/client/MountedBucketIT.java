@@ -157,7 +157,16 @@ class MountedBucketIT {
     private static void assertRefreshesListings(InProcessCluster cluster, FilerClient filer, FlakyStorage storage)
             throws Exception {
         storage.store("fresh/edited", bytes("remote"), Instant.now().minus(TIME_OFFSET));
+        for (String name : "overtaken versioned marked".split(" ")) storage.store("fresh/" + name, bytes(name));
         runOk(cluster, "remote.mount -dir=/fresh -remote=c/b/fresh -listingCacheTTL=1");
+        storage.listAs("fresh/overtaken", bytes("old"));
+        // What write-back leaves after a new version and a delete marker. The null versions then exist only here.
+        for (String name : "versioned marked".split(" ")) {
+            assertThat(content(filer, "/fresh/" + name)).isEqualTo(name);
+            store(filer, "/fresh/" + name + ".versions/v_1", "latest");
+        }
+        storage.store("fresh/versioned", bytes("latest"));
+        storage.delete("fresh/marked");
         store(filer, "/fresh/edited", "local");
         storage.store("fresh/dir/new", bytes("new"));
         Await.until(
@@ -165,6 +174,16 @@ class MountedBucketIT {
                 Await.MAX_TIMEOUT,
                 () -> filer.find("/fresh/dir/new").isPresent());
         assertThat(content(filer, "/fresh/edited")).isEqualTo("local");
+        assertThat(filer.find("/fresh/overtaken").orElseThrow().getRemoteEntry().getRemoteSize())
+                .as("an outdated listing is ignored")
+                .isEqualTo("overtaken".length());
+        runOk(cluster, "remote.meta.sync -dir=/fresh -delete");
+        assertThat(filer.find("/fresh/versioned").orElseThrow().getRemoteEntry().getRemoteSize())
+                .as("the null version is not replaced by the latest")
+                .isEqualTo("versioned".length());
+        assertThat(filer.find("/fresh/marked"))
+                .as("the null version below a delete marker")
+                .isPresent();
 
         assertThat(cluster.shell("remote.configure -name=w -type=wasabi -s3.storage_class=COLD")
                         .out())

@@ -24,6 +24,7 @@ import java.util.Set;
 
 /** Syncs the entries under a mounted directory with the bucket listing, without fetching content. */
 final class MetadataSync {
+    private static final String VERSIONS = ".versions";
 
     private final FilerClient filer;
     private final ToolFiles files;
@@ -82,9 +83,15 @@ final class MetadataSync {
         EntryName at = EntryName.of(path);
         Action action = MetadataRule.decide(
                 object, Optional.ofNullable(entries(at.directory()).get(at.name())));
-        if (action == Action.CREATE) action = create(path, object);
+        if (action != Action.SAME && hasVersions(at)) action = Action.KEEP;
+        else if (action == Action.CREATE) action = create(path, object);
         else if (action == Action.UPDATE) action = update(EntryPath.parse(path), object);
         count(action);
+    }
+
+    /** Write-back stores the latest version under the key, whereas the entry at the path is the null version. */
+    private boolean hasVersions(EntryName file) throws IOException {
+        return entries(file.directory()).containsKey(file.name() + VERSIONS);
     }
 
     private void count(Action action) {
@@ -125,11 +132,14 @@ final class MetadataSync {
     }
 
     private void deleteStale(String parentPath) throws IOException {
-        for (Map.Entry<String, Entry> child : entries(parentPath).entrySet()) {
+        Map<String, Entry> children = entries(parentPath);
+        for (Map.Entry<String, Entry> child : children.entrySet()) {
             String path = parentPath + "/" + child.getKey();
             if (child.getValue().getIsDirectory()) {
                 deleteStale(path);
-            } else if (!seen.contains(path) && MetadataRule.isUnchanged(child.getValue())) {
+            } else if (!seen.contains(path)
+                    && !children.containsKey(child.getKey() + VERSIONS)
+                    && MetadataRule.isUnchanged(child.getValue())) {
                 count(delete(EntryPath.parseStored(path)));
             }
         }
