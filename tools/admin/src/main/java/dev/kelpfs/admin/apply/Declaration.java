@@ -17,6 +17,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.dataformat.yaml.YAMLMapper;
+import tools.jackson.dataformat.yaml.YAMLParser;
 
 /**
  * The desired state of some buckets, policies and users. A setting that is empty is left as it is.
@@ -67,6 +68,7 @@ public record Declaration(List<Bucket> buckets, List<Policy> policies, List<User
             YAMLMapper mapper = YAMLMapper.builder()
                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                     .build();
+            requireNoAliases(mapper, text);
             root = Fields.of("the file", mapper.readTree(text), "buckets", "policies", "users");
         } catch (JacksonException e) {
             // The parser's message quotes the line, which may hold a secret.
@@ -99,6 +101,17 @@ public record Declaration(List<Bucket> buckets, List<Policy> policies, List<User
         return new Declaration(List.copyOf(buckets), List.copyOf(policies), List.copyOf(users));
     }
 
+    /** The parser would return an alias's name as the value, which could then become a secret key. */
+    private static void requireNoAliases(YAMLMapper mapper, String text) throws CommandException {
+        try (YAMLParser parser = (YAMLParser) mapper.createParser(text)) {
+            while (parser.nextToken() != null) {
+                if (parser.isCurrentAlias())
+                    throw new CommandException("expected a value instead of the YAML alias in line "
+                            + parser.currentTokenLocation().getLineNr());
+            }
+        }
+    }
+
     private static Bucket bucket(Fields fields) throws CommandException {
         String name = fields.requiredText("name");
         fields.check(() -> Buckets.requireValidName(name));
@@ -124,6 +137,10 @@ public record Declaration(List<Bucket> buckets, List<Policy> policies, List<User
     }
 
     private static User user(Fields fields, Map<String, String> environment) throws CommandException {
+        for (String list : List.of("keys", "actions", "policies")) {
+            // This is what remains when the last item is deleted, which must not leave the permission in place.
+            if (fields.node().path(list).isNull()) throw fields.invalid(list + " must be a list; write [] for none");
+        }
         List<Credential> keys = new ArrayList<>();
         for (Fields key : fields.objects("keys", "accessKey", "secretKey")) {
             keys.add(Credential.newBuilder()
@@ -145,7 +162,10 @@ public record Declaration(List<Bucket> buckets, List<Policy> policies, List<User
             throws CommandException {
         String text = fields.requiredText(name);
         Matcher variable = VARIABLE.matcher(text);
-        if (!variable.matches()) return text;
+        if (!variable.matches()) {
+            if (!text.contains("${")) return text;
+            throw fields.invalid(name + " must be either plain text or one ${NAME} of letters, digits and underscores");
+        }
         // Secrets that were created from files often end with a line break.
         String value = environment.getOrDefault(variable.group(1), "").strip();
         if (value.isEmpty()) throw fields.invalid("the environment variable " + variable.group(1) + " is not set");

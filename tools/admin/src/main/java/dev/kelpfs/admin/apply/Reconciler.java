@@ -5,8 +5,10 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.files.Buckets;
 import dev.kelpfs.admin.iam.IdentityChanges;
 import dev.kelpfs.admin.iam.IdentityFiles;
+import dev.kelpfs.identity.policy.Wildcards;
 import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.iam.Credential;
 import dev.kelpfs.wire.iam.Identity;
 import dev.kelpfs.wire.iam.Policy;
 import java.io.IOException;
@@ -113,12 +115,32 @@ public final class Reconciler {
             if (declared.policies().stream().noneMatch(policy -> policy.name().equals(name)))
                 files.require(RecordKind.POLICIES, name);
         }
-        Identity.Builder changed = storedOrNew(files, user.name()).toBuilder();
-        user.keys().ifPresent(keys -> changed.clearCredentials().addAllCredentials(keys));
+        Identity stored = storedOrNew(files, user.name());
+        Identity.Builder changed = stored.toBuilder();
+        if (user.keys().isPresent()) changed.clearCredentials();
+        for (Credential key : user.keys().orElse(List.of())) changed.addCredentials(withStatus(key, stored));
         user.actions().ifPresent(actions -> changed.clearActions().addAllActions(actions));
         user.policies().ifPresent(policies -> changed.clearPolicyNames().addAllPolicyNames(policies));
         user.disabled().ifPresent(changed::setDisabled);
         return changed.build();
+    }
+
+    /** A key that was deactivated, perhaps because it leaked, stays so until it has another secret. */
+    private static Credential withStatus(Credential key, Identity stored) {
+        return stored.getCredentialsList().stream()
+                .filter(old -> old.toBuilder().clearStatus().build().equals(key))
+                .findFirst()
+                .orElse(key);
+    }
+
+    private static void requireUnreadable(String bucket, Set<String> anonymousActions) throws CommandException {
+        for (String action : anonymousActions) {
+            String[] parts = action.split("[:/]", 3);
+            boolean coversBucket = parts.length == 1 || parts[1].isEmpty() || Wildcards.matches(parts[1], bucket);
+            if (coversBucket && Set.of("Read", "Admin").contains(parts[0]))
+                throw new CommandException("bucket " + bucket + ": anonymousRead is false, but user anonymous has "
+                        + action + "; declare that user's actions without it");
+        }
     }
 
     private void addAnonymousAccess(IdentityFiles files, Map<String, Identity> users)
@@ -130,6 +152,7 @@ public final class Reconciler {
             if (bucket.anonymousRead().isEmpty()) continue;
             String action = "Read:" + bucket.name();
             isChanged |= bucket.anonymousRead().get() ? actions.add(action) : actions.remove(action);
+            if (!bucket.anonymousRead().get() && !anonymous.getDisabled()) requireUnreadable(bucket.name(), actions);
         }
         if (isChanged)
             users.put(

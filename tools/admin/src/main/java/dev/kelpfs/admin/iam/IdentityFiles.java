@@ -133,11 +133,13 @@ public sealed class IdentityFiles permits IdentityChanges {
                         + name + "\"");
     }
 
-    /** Rejects an action, such as {@code Read} or {@code Read:pictures}, that would grant nothing. */
+    /** Rejects an action, such as {@code Read} or {@code Read:pictures}, that would grant nothing or more than it says. */
     public static void requireKnownAction(String action) throws CommandException {
         if (!ACTIONS.contains(action.split(":", 2)[0])) {
             throw new CommandException("unknown action " + action + "; valid actions: "
                     + String.join(", ", ACTIONS.stream().sorted().toList()));
         }
+        if (action.indexOf(':') == action.length() - 1)
+            throw new CommandException("action " + action + " names no bucket; omit the colon to allow all buckets");
     }
 }

@@ -2,15 +2,25 @@ package dev.kelpfs.cli.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.admin.Admin;
+import dev.kelpfs.admin.iam.IdentityChanges;
+import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.cli.FakeWorld;
 import dev.kelpfs.cli.command.ExitCode;
+import dev.kelpfs.core.Ticker;
+import dev.kelpfs.core.tls.ClientTls;
+import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
+import dev.kelpfs.wire.iam.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -84,6 +94,49 @@ class ApplyIT {
         assertThat(cluster.shell("s3.user.list").out())
                 .contains("anna\tkeys:[ANNA]\tactions:[List]\tpolicies:[home]")
                 .doesNotContain("Read:pictures");
+    }
+
+    @Test
+    void keepsDeactivatedKeyInactiveUntilItsSecretChanges() throws Exception {
+        String yaml = "users: [{name: ben, keys: [{accessKey: BEN, secretKey: %s}]}]";
+        changes(yaml.formatted("leaked"));
+        Admin.Options options = new Admin.Options(
+                List.of(cluster.masterAddress()),
+                Optional.of(cluster.filer()),
+                "",
+                Duration.ofMinutes(1),
+                ClientTls.NONE);
+        try (Admin admin = Admin.connect(
+                options, "test", cluster.channels(), InstantSource.system(), Ticker.system(), cluster.random())) {
+            IdentityChanges.apply(admin, files -> {
+                Identity.Builder ben = files.require(RecordKind.USERS, "ben").toBuilder();
+                ben.getCredentialsBuilder(0).setStatus("Inactive");
+                files.write(RecordKind.USERS, "ben", ben.build());
+            });
+            assertThat(changes(yaml.formatted("leaked"))).containsExactly("0 changes applied");
+            changes(yaml.formatted("fresh"));
+            assertThat(IdentityFiles.of(admin)
+                            .require(RecordKind.USERS, "ben")
+                            .getCredentials(0)
+                            .getStatus())
+                    .isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "users: [{name: u, actions: ['Admin:']}] | names no bucket",
+                "users: [{name: u, actions: }] | actions must be a list",
+                "users: [{name: u, keys: [{accessKey: U, secretKey: '${A-B}'}]}] | secretKey must be either",
+                "users: [{name: &n u, keys: [{accessKey: U, secretKey: *n}]}] | YAML alias in line 1",
+                "{buckets: [{name: abc, anonymousRead: false}], users: [{name: anonymous, actions: [Read]}]} | has Read;",
+                "{buckets: [{name: abc, anonymousRead: false}], users: [{name: anonymous, actions: ['Read:a*/x']}]} | has Read:a"
+            })
+    void rejectsFileThatWouldAllowMoreThanItSays(String yaml, String message) throws Exception {
+        assertThat(apply(yaml)).isEqualTo(ExitCode.FAILED);
+        assertThat(world.err()).contains(message);
     }
 
     @Test
