@@ -174,6 +174,9 @@ final class ControllerService extends ControllerGrpc.ControllerImplBase {
         calls.respondExclusively(request.getVolumeId(), out, () -> {
             long size = size(request.getCapacityRange());
             if (size == 0) throw Calls.invalid("capacity_range is required");
+            // A claim on a shared directory has no size, and must not raise the quota that the directory may have.
+            if (request.getVolumeId().contains(VolumeSettings.SHARED))
+                return ExpandVolumeResponse.newBuilder().setCapacityBytes(size).build();
             EntryPath path = VolumeSettings.directory(filer, request.getVolumeId());
             require(path);
             long capacity = Edit.apply(filer, path, entries -> {

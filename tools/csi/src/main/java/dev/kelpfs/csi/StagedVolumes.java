@@ -100,6 +100,9 @@ final class StagedVolumes implements AutoCloseable {
         EntryPath directory = VolumeSettings.directory(filer, request.getVolumeId());
         boolean isShared = request.containsVolumeContext(VolumeSettings.PATH);
         if (isShared) directory = EntryPath.parse(request.getVolumeContextOrThrow(VolumeSettings.PATH));
+        // With a doubled slash by mistake, /buckets//pictures would expose all buckets.
+        else if (request.getVolumeId().contains(VolumeSettings.SHARED))
+            throw Calls.invalid("expected a volume handle without a double slash, got " + request.getVolumeId());
         // A mount would create the directory, and so hide a wrong volumeHandle or a deleted volume.
         else if (filer.find(directory.toString()).isEmpty())
             throw Calls.failure(Status.NOT_FOUND, "volume " + directory + " does not exist");

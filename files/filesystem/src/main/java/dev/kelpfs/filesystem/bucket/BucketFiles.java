@@ -441,7 +441,7 @@ public final class BucketFiles implements EntryTree {
         // Rules apply to what is inside a bucket.
         BucketRules rules = knownRules(path.child("any"));
         long quota = rules.settings().getQuota();
-        if (quota <= 0) return QuotaUsage.getDefaultInstance();
+        if (quota <= 0 || !path.isWithin(rules.bucket())) return QuotaUsage.getDefaultInstance();
         return QuotaUsage.newBuilder()
                 .setQuotaBytes(quota)
                 .setUsedBytes(parts.usage.usedBytes(rules.bucket()))

@@ -23,7 +23,9 @@ import dev.kelpfs.wire.csi.CreateSnapshotRequest;
 import dev.kelpfs.wire.csi.CreateVolumeRequest;
 import dev.kelpfs.wire.csi.DeleteVolumeRequest;
 import dev.kelpfs.wire.csi.ExpandVolumeRequest;
+import dev.kelpfs.wire.csi.NodeGrpc;
 import dev.kelpfs.wire.csi.SnapshotId;
+import dev.kelpfs.wire.csi.StageRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.StatisticsResponse;
 import io.grpc.Grpc;
@@ -71,7 +73,11 @@ class CsiControllerIT {
                 ClientTls.NONE);
         Path socket = sockets.resolve("csi.sock");
         driver = CsiDriver.start(
-                new CsiDriver.Options("test", socket, Optional.empty()),
+                new CsiDriver.Options(
+                        "test",
+                        socket,
+                        Optional.of(new CsiDriver.NodeOptions(
+                                "node", sockets, Optional.empty(), List.of("false"), Optional::of))),
                 filer,
                 () -> Admin.connect(
                         options, "csi", cluster.channels(), InstantSource.system(), Ticker.system(), cluster.random()),
@@ -142,6 +148,27 @@ class CsiControllerIT {
         delete(create(volume("sharing").putParameters("path", owned)));
         assertThat(filer.find("/buckets/static/file")).isPresent();
         assertThat(filer.find(owned + "/file")).isPresent();
+    }
+
+    @Test
+    void quotaAppliesOnlyToItsOwnVolume() throws Exception {
+        String limited = create(volume("any"));
+        var expansion = ExpandVolumeRequest.newBuilder()
+                .setVolumeId(create(volume("guest").putParameters("path", limited)))
+                .setCapacityRange(CapacityRange.newBuilder().setRequiredBytes(3000));
+        var _ = controller.controllerExpandVolume(expansion.build());
+        assertThat(filer.find(limited).map(Entry::getQuota)).contains(1000L);
+        assertThat(filer.statistics("/buckets").getTotalSize()).isNotEqualTo(1000);
+    }
+
+    @Test
+    void doubleSlashInHandleDoesNotMountParent(@TempDir Path staging) throws Exception {
+        write("/buckets/typo");
+        StageRequest.Builder request =
+                StageRequest.newBuilder().setVolumeId("/buckets//typo").setStagingTargetPath(staging.toString());
+        request.getVolumeCapabilityBuilder().getMountBuilder();
+        assertThatThrownBy(() -> NodeGrpc.newBlockingStub(channel).nodeStageVolume(request.build()))
+                .hasMessageContainingAll("INVALID_ARGUMENT", "double slash");
     }
 
     @Test
