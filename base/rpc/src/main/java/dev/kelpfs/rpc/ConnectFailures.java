@@ -2,6 +2,7 @@ package dev.kelpfs.rpc;
 
 import io.grpc.Status;
 import java.net.ConnectException;
+import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
 /** Distinguishes calls that failed to connect from calls that reached the server. */
@@ -15,14 +16,17 @@ public final class ConnectFailures {
 
     /** Returns whether the call failed to connect, so nothing was sent. */
     public static boolean isUnconnected(Status status) {
-        return cause(status) != null;
+        return cause(status, ConnectException.class) != null;
     }
 
     /**
-     * Returns whether nothing was sent, because the call failed to connect or its channel had already been shut down.
+     * Returns whether nothing was sent, because the server's name did not resolve, the call failed to connect, or its
+     * channel had already been shut down.
      */
     public static boolean isUnsent(Status status) {
-        return isUnconnected(status) || REPLACED.equals(status.getDescription());
+        return isUnconnected(status)
+                || cause(status, UnknownHostException.class) != null
+                || REPLACED.equals(status.getDescription());
     }
 
     /**
@@ -30,13 +34,13 @@ public final class ConnectFailures {
      * process has exited.
      */
     public static boolean isRefused(Status status) {
-        ConnectException cause = cause(status);
+        ConnectException cause = cause(status, ConnectException.class);
         return cause != null && String.valueOf(cause.getMessage()).contains("refused");
     }
 
-    private static @Nullable ConnectException cause(Status status) {
+    private static <T extends Throwable> @Nullable T cause(Status status, Class<T> type) {
         for (Throwable each = status.getCause(); each != null; each = each.getCause()) {
-            if (each instanceof ConnectException failed) return failed;
+            if (type.isInstance(each)) return type.cast(each);
         }
         return null;
     }
