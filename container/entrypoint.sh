@@ -12,8 +12,8 @@ has() {
     return 1
 }
 
-# Without arguments, only S3 and the console are reachable from outside. Both require authentication.
-[ $# != 0 ] || set -- mini -protect=on -ip=localhost -s3.ip.bind=0.0.0.0 -admin.ip.bind=0.0.0.0
+# Without arguments, only S3, its catalog and the console are reachable from outside. All require the access key.
+[ $# != 0 ] || set -- mini -protect=on -ip=localhost -s3.ip.bind=0.0.0.0 -admin.ip.bind=0.0.0.0 -admin.loginLink=false
 part=$1
 shift
 case $part in

@@ -103,13 +103,16 @@ securityContext: {{ toJson $.Values.containerSecurityContext }}
 resources: {{ toJson (last .).resources }}
 {{- end -}}
 
-{{/* Defines the shell function "kubernetes PATH [CURL OPTION...]", which calls the API server. */}}
+{{/* Defines the shell function "kubernetes PATH [CURL OPTION...]", which calls the API server. The token is no
+argument, which the node's users could read. */}}
 {{- define "kelp.apiFunction" -}}
 account=/var/run/secrets/kubernetes.io/serviceaccount
 kubernetes() {
   path=$1
   shift
-  curl -sS -m 20 --retry 5 --retry-connrefused --cacert $account/ca.crt -H "Authorization: Bearer $(cat $account/token)" \
-    "$@" "https://kubernetes.default.svc/api/v1/$path"
+  curl -sS -m 20 --retry 5 --retry-connrefused --cacert $account/ca.crt -H @/dev/fd/3 \
+    "$@" "https://kubernetes.default.svc/api/v1/$path" 3<<HEADER
+Authorization: Bearer $(cat $account/token)
+HEADER
 }
 {{- end -}}

@@ -35,6 +35,7 @@
 - -volume.max=0
 - -s3
 - -admin={{ $.Values.console.enabled }}
+- -admin.loginLink=false
 {{- else if eq $component "master" }}
 - -mdir=/data
 {{- else if eq $component "volume" }}
@@ -48,6 +49,7 @@
 {{- else }}
 - -master={{ $masters }}
 - -dataDir=/tmp/console
+- -loginLink=false
 {{- end }}
 {{- end -}}
 

@@ -19,9 +19,10 @@ spec:
         - /bin/sh
         - -euc
         - |
-          # The certificate need not include the Service's name.
+          # The certificate need not include the Service's name. The key is no argument, which the node's users could read.
           s3() {
-            curl -sS -k -m 60 --fail-with-body --aws-sigv4 aws:amz:us-east-1:s3 -u "$AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY" \
+            printf '%s:%s\n' "$AWS_ACCESS_KEY_ID" "$AWS_SECRET_ACCESS_KEY" | sed 's/[\\"]/\\&/g; s/.*/user = "&"/' |
+              curl -K - -sS -k -m 60 --fail-with-body --aws-sigv4 aws:amz:us-east-1:s3 \
               -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' -H 'Content-Type: text/plain' "$@"
           }
           content=$(head -c 30000 /dev/urandom | base64)

@@ -62,7 +62,7 @@ class ContainerTest {
                 "server -volume.max=7         | server -dir=/data -master.volumeSizeLimitMB=1024 -volume.max=7",
                 "filer -master=m:9333         | filer -master=m:9333",
                 "mini                         | mini -ip.bind=0.0.0.0 -dir=/data",
-                "''                           | mini -dir=/data -protect=on -ip=localhost -s3.ip.bind=0.0.0.0 -admin.ip.bind=0.0.0.0",
+                "''                           | mini -dir=/data -protect=on -ip=localhost -s3.ip.bind=0.0.0.0 -admin.ip.bind=0.0.0.0 -admin.loginLink=false",
                 "mini -dir=/other             | mini -ip.bind=0.0.0.0 -dir=/other",
                 "s3 -filer=f:8888             | s3 -domainName= -key.file= -cert.file= -filer=f:8888"
             })

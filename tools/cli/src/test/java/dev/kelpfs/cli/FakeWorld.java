@@ -36,6 +36,9 @@ public final class FakeWorld {
     /** Makes writes to stdout fail, as if it were a file on a full disk. */
     public boolean stdoutIsFull;
 
+    /** How many timed waits for a stop signal elapse before one arrives. */
+    public int waitsBeforeStop;
+
     public Path home = Path.of("/home/kim");
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -98,7 +101,7 @@ public final class FakeWorld {
         return new PrintStream(to, true, StandardCharsets.UTF_8);
     }
 
-    private static final class NoSignals implements Signals {
+    private final class NoSignals implements Signals {
         @Override
         public boolean install(Runnable reload) {
             return true;
@@ -116,7 +119,7 @@ public final class FakeWorld {
 
         @Override
         public boolean awaitStop(Duration limit) {
-            return true;
+            return waitsBeforeStop-- <= 0;
         }
     }
 }

@@ -77,6 +77,11 @@ public final class AdminCommand {
                 ConsoleConfig.flags(),
                 Flag.integer("port", 23646, "console port"),
                 Flag.text("ip.bind", "", "listen address; empty uses -ip.bind if given, otherwise localhost only"),
+                Flag.toggle(
+                                "loginLink",
+                                true,
+                                "print a one-time administrator login link; disable it if the output is logged")
+                        .notSecret(),
                 Flag.integer("port.grpc", 0, "gRPC port for workers").ignored("workers"),
                 Flag.text("readOnlyUser", "", "").rejected(ROLES),
                 Flag.text("readOnlyPassword", "", "").secret().rejected(ROLES));
@@ -102,9 +107,9 @@ public final class AdminCommand {
         Component console = gateway(ServerSetup.read(config, flags), link::set).connectedTo(setup.addresses("filer"));
         return StartMessage.after(
                 List.of(console),
-                false,
+                Optional.empty(),
                 "",
-                () -> StartMessage.consoleLogin(link.get()),
+                () -> StartMessage.consoleLogin(flags, link.get()),
                 () -> "",
                 setup.context().out());
     }

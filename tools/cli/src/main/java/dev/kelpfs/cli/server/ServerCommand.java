@@ -137,12 +137,11 @@ public final class ServerCommand {
         AtomicReference<String> link = new AtomicReference<>("");
         settings.console(url::get)
                 .ifPresent(config -> components.add(connect.apply(AdminCommand.gateway(config, link::set))));
-        boolean isS3Secure = s3.filter(S3Command::isSecure).isPresent();
         return StartMessage.after(
                 components,
-                isS3Secure,
+                s3,
                 settings.storageLocation(),
-                () -> s3Login.get() + StartMessage.consoleLogin(link.get()),
+                () -> s3Login.get() + StartMessage.consoleLogin(setup.flags(AdminCommand.PREFIX), link.get()),
                 setup.protection()::summary,
                 setup.context().out());
     }

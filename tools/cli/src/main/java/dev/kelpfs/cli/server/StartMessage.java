@@ -2,6 +2,9 @@ package dev.kelpfs.cli.server;
 
 import dev.kelpfs.cli.logging.Logging;
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.flags.SettingSource;
+import dev.kelpfs.s3.S3Config;
+import dev.kelpfs.s3.S3Server;
 import dev.kelpfs.serving.Server;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -15,6 +18,8 @@ import java.util.function.Supplier;
 
 /** Prints the server addresses and the data location once a process's last server has started. Not thread-safe. */
 final class StartMessage {
+    private static final String CATALOG = "Iceberg catalog";
+
     /** Display labels by server kind, in output order. */
     private static final Map<String, String> LABELS = labels();
 
@@ -34,14 +39,14 @@ final class StartMessage {
     /**
      * Wraps the components so that the message is printed once the last component has started.
      *
-     * @param isS3Secure whether the S3 port, which has separate TLS settings, uses TLS
+     * @param s3 the settings of the S3 gateway, which may have its own certificate
      * @param dataLocation where data is stored; empty if the process stores no data
      * @param instructions the lines on how to log in to S3 and the console
      * @param access describes which ports require credentials; empty to omit that
      */
     static List<Component> after(
             List<Component> components,
-            boolean isS3Secure,
+            Optional<S3Config> s3,
             String dataLocation,
             Supplier<String> instructions,
             Supplier<String> access,
@@ -63,9 +68,15 @@ final class StartMessage {
                     isLast && disk.isPresent() ? component.on(disk.get().thenRun(message::print)) : component;
             announced.add(last.withFactory(context -> {
                 Server server = component.factory().start(context);
-                boolean isSecure = component.kind().equals("S3 gateway")
-                        ? isS3Secure
-                        : context.environment().tls().http().isPresent();
+                boolean isS3 = component.kind().equals("S3 gateway");
+                boolean hasSharedTls = context.environment().tls().http().isPresent();
+                boolean isSecure = isS3 ? s3.filter(S3Command::isSecure).isPresent() : hasSharedTls;
+                if (isS3)
+                    message.catalogStarted(
+                            server,
+                            hasSharedTls
+                                    || s3.flatMap(config -> config.get(S3Config.HTTPS))
+                                            .isPresent());
                 message.started(
                         component.kind(),
                         (isSecure ? "https://" : "http://")
@@ -84,9 +95,17 @@ final class StartMessage {
                 BinaryOperator.minBy(String::compareTo));
     }
 
-    /** Returns the instructions for a one-time login link; empty if there is none. */
-    static String consoleLogin(String link) {
-        return link.isEmpty() ? "" : "To open the console, use this link within ten minutes:\n  " + link + "\n";
+    private void catalogStarted(Server gateway, boolean isSecure) {
+        String host = gateway.address().http().replaceFirst("[0-9]+$", "");
+        S3Server.catalogPort(gateway)
+                .ifPresent(port -> started(CATALOG, (isSecure ? "https://" : "http://") + host + port));
+    }
+
+    /** Returns the instructions for a one-time login link; empty if there is none, or the console's flags disable it. */
+    static String consoleLogin(SettingSource flags, String link) {
+        return link.isEmpty() || !flags.isOn("loginLink")
+                ? ""
+                : "To open the console, use this link within ten minutes:\n  " + link + "\n";
     }
 
     /** Prints with a single write, so that no log line lands in between. */
@@ -105,6 +124,7 @@ final class StartMessage {
     private static Map<String, String> labels() {
         Map<String, String> labels = new LinkedHashMap<>();
         labels.put("S3 gateway", "S3");
+        labels.put(CATALOG, "Iceberg");
         labels.put("filer", "files");
         labels.put(AdminCommand.KIND, "console");
         labels.put("WebDAV server", "WebDAV");
