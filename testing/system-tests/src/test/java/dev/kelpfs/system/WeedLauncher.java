@@ -60,6 +60,9 @@ final class WeedLauncher {
         ProcessPlan plan = withFastStartup(ProcessPlan.of(name, directory, command))
                 // A heap of 512 MiB, whatever the size of the machine.
                 .withEnvironment("KELP_MEMORY", "1504m")
+                // Every gateway would compete for the default port of the Iceberg catalog.
+                .withEnvironment("S3_PORT_ICEBERG", "0")
+                .withEnvironment("PORT_ICEBERG", "0")
                 .withEnvironment("WARMUP", "false")
                 .withEnvironment("VOLUME_WARMUP", "false");
         return dist().map(dist -> plan.withEnvironment(DIST, dist)).orElse(plan);
