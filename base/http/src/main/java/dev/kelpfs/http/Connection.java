@@ -166,7 +166,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-        boolean closedByTls = event instanceof SslCloseCompletionEvent end && end.isSuccess();
+        // BoringSSL reports this event as soon as this side has sent close_notify, while the client may still be
+        // sending.
+        boolean closedByTls = !lingering && event instanceof SslCloseCompletionEvent end && end.isSuccess();
         if (closedByTls
                 || event instanceof ChannelInputShutdownEvent
                 || event instanceof ChannelInputShutdownReadComplete) {

@@ -58,6 +58,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 /** Tests HTTP over TLS between servers, and with misconfigured clients. */
@@ -382,7 +383,7 @@ class TlsTest {
         return client.send(HttpRequest.newBuilder(uri).timeout(LIMIT).build(), BodyHandlers.ofString());
     }
 
-    @Test
+    @RepeatedTest(5)
     void deliversFullResponseBeforeClose() throws Exception {
         byte[] content = new Seed(4).bytes(3 * MIB);
         HttpServer server = serve(Routes.builder()
