@@ -70,7 +70,6 @@ final class Deletes {
             change.steps().pruneCollection(path.name());
         else if (isLinked || (isHeld && !change.isReplicated())) change.steps().pruneCollection(path.name());
         if (isHeld) change.steps().pruneCollectionLater(path);
-        if (isBucket) LinkedBuckets.forget(change, path);
     }
 
     /** Returns whether a bucket's collection has held data, or would have once the bucket's files are deleted. */
@@ -97,7 +96,7 @@ final class Deletes {
             throw new NamespaceException(
                     Reason.INVALID,
                     "files outside " + path
-                            + " may be hard links to its data; delete the bucket instead of its collection");
+                            + " may be hard links to its data; delete only the bucket, not its collection");
     }
 
     /**

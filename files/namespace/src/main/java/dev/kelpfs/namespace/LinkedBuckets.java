@@ -10,8 +10,8 @@ import java.io.IOException;
  * create such hard links with two unrelated requests, and an entry does not record its other names. The collection of
  * such a bucket must not be dropped.
  *
- * <p>The key {@code kelp.unlinked/BUCKET} records that a file lost its name in the bucket and kept another. Replicated
- * namespaces never drop a collection with its bucket, but a client can still request that.
+ * <p>The key {@code kelp.unlinked/BUCKET} records that a file lost its name in the bucket and kept another. It
+ * outlives the bucket, because SeaweedFS's S3 gateway asks to drop the collection after it has deleted the bucket.
  */
 final class LinkedBuckets {
     private static final ByteString MARKED = ByteString.copyFromUtf8("true");
@@ -23,9 +23,10 @@ final class LinkedBuckets {
         buckets.of(path).ifPresent(bucket -> change.steps().putValue(key(bucket), MARKED));
     }
 
-    /** Clears the record of a deleted bucket. A successor is marked as sharing the collection if data remains in it. */
-    static void forget(LockedTransaction change, EntryPath bucket) {
-        change.steps().putValue(key(bucket.name()), ByteString.EMPTY);
+    /** Clears the record of a new bucket's predecessor. The collection must be empty. */
+    static void forget(LockedTransaction change, EntryPath bucket) throws IOException {
+        ByteString key = key(bucket.name());
+        if (change.entries.value(key).isPresent()) change.steps().putValue(key, ByteString.EMPTY);
     }
 
     /** Returns whether a file in the bucket has, or had, several names. Reads the whole bucket. */

@@ -112,13 +112,14 @@ final class Writes {
             throws NamespaceException, IOException {
         if (!buckets.isBucket(path)) return directory;
         requireNoOldData(change, path, first);
+        long files;
         try {
-            return data.files(path.name()) <= first.getChunksCount()
-                    ? directory
-                    : BucketPaths.sharingCollection(directory);
+            files = data.files(path.name());
         } catch (IOException e) {
             return BucketPaths.sharingCollection(directory);
         }
+        if (files == 0) LinkedBuckets.forget(change, path);
+        return files <= first.getChunksCount() ? directory : BucketPaths.sharingCollection(directory);
     }
 
     /**

@@ -647,11 +647,19 @@ class NamespaceTest {
             if (bucket.equals("deleted")) namespace.delete(inside, DeleteOptions.DEFAULT);
             if (bucket.equals("replaced")) namespace.create(inside, Entry.getDefaultInstance(), WriteOptions.DEFAULT);
             namespace.delete(path("/buckets/" + bucket), DeleteOptions.DEFAULT.recursively());
+            // SeaweedFS's S3 gateway drops the collection next.
+            assertThatThrownBy(() -> namespace.requireDeletable(bucket)).hasMessageContaining("hard links");
         }
         List<DataDeletion> deleted = new ArrayList<>();
         store.read(Journal.DELETIONS, 0, record -> deleted.add(parse(record)));
         assertThat(deleted).extracting(DataDeletion::getCollection).containsOnly("");
         assertThat(deleted).extracting(DataDeletion::getChunksCount).containsOnly(0);
+
+        data.files.put("kept", 1L);
+        namespace.create(path("/buckets/kept/new"), Entry.getDefaultInstance(), WriteOptions.DEFAULT);
+        assertThatThrownBy(() -> namespace.requireDeletable("kept")).hasMessageContaining("hard links");
+        namespace.create(path("/buckets/deleted/new"), Entry.getDefaultInstance(), WriteOptions.DEFAULT);
+        namespace.requireDeletable("deleted");
     }
 
     /** Copies no data, but records the requested TTL of each copy. */
