@@ -74,6 +74,9 @@ record PathPermissions(
     public boolean allow(Use use, EntryPath path) {
         Optional<EntryPath> shown = byDirectory.isEmpty() ? Optional.empty() : live.apply(path);
         if (shown.isEmpty()) return isAllowed(use, path);
+        // A rule for the snapshots themselves can only take permissions away.
+        boolean hasOwnRule = rule(path).flatMap(live).isPresent();
+        if (hasOwnRule && !isAllowed(use, path)) return false;
         // The way to a subdirectory with the permission stays visible.
         boolean isAncestor =
                 use == Use.SEE && withSnapshots.stream().anyMatch(directory -> directory.isBelow(shown.get()));

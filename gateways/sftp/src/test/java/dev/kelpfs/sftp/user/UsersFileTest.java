@@ -45,6 +45,8 @@ class UsersFileTest {
                         List.of("read"),
                         "/d/both",
                         List.of("read", "snapshot"),
+                        "/d/.snapshot/denied",
+                        List.of(),
                         "/d/unreadable",
                         List.of("list", "snapshot")))
                 .withLivePaths(path -> Optional.of(path)
@@ -55,6 +57,7 @@ class UsersFileTest {
                                 "/d/.snapshot/s/x",
                                 "/d/.snapshot/s/both/x",
                                 "/d/.snapshot/s/unreadable/x",
+                                "/d/.snapshot/denied/both/x",
                                 "/d/real/.snapshot/s/x")
                         .filter(path -> user.allow(Use.READ, EntryPath.parse(path))))
                 .containsExactly("/d/.snapshot/s/both/x", "/d/real/.snapshot/s/x");
