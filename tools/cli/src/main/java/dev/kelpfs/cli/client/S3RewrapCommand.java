@@ -43,7 +43,7 @@ public final class S3RewrapCommand {
                 Objects that cannot be rewrapped are listed, and the exit code is 1. The command is safe to rerun.
                 Gateways may keep using the old version for five more minutes, and for uploads already in progress.
                 Snapshots are rewrapped too. Deleted data is not, so the command prints how long it needs the old
-                    version. Once a later run finds no use of that version, retire it (min_decryption_version).""")
+                version. Once a later run finds no use of that version, retire it (min_decryption_version).""")
             .flags(
                     Flag.text("filer", "localhost:8888", "filer address"),
                     Flag.text("bucket", "", "rewrap only objects in this bucket; empty for all buckets"))
