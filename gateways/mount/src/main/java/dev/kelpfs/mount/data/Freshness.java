@@ -76,9 +76,12 @@ public final class Freshness {
 
     /** Returns whether a node may have changed since the mark, which makes the filer's response stale. */
     public boolean isChangedSince(Inode node, Mark mark) {
-        return localChanges.isChangedSince(node.id(), mark.nanos)
-                || remoteChanges.isChangedSince(node.id(), mark.nanos)
-                || isBeyondHistory(mark);
+        return isChangedLocallySince(node, mark) || remoteChanges.isChangedSince(node.id(), mark.nanos);
+    }
+
+    /** Returns whether this mount may have changed a node since the mark. */
+    boolean isChangedLocallySince(Inode node, Mark mark) {
+        return localChanges.isChangedSince(node.id(), mark.nanos) || isBeyondHistory(mark);
     }
 
     /** Returns whether a directory entry, or the file that it refers to, may have changed since the mark. */
@@ -95,8 +98,7 @@ public final class Freshness {
     public long accept(Inode node, FileAttributes seen, Mark mark) {
         synchronized (node) {
             long valid = isChangedSince(node, mark) ? 0 : validNanos(mark);
-            if (localChanges.isChangedSince(node.id(), mark.nanos) || isBeyondHistory(mark))
-                node.expire(ticker.nanos());
+            if (isChangedLocallySince(node, mark)) node.expire(ticker.nanos());
             else node.setAttributes(seen, ticker.nanos() + valid);
             return valid;
         }

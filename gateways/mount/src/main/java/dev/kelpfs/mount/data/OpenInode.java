@@ -65,6 +65,9 @@ public final class OpenInode {
     /** When writes were last given up, on the ticker. */
     private volatile OptionalLong lostWritesNanos = OptionalLong.empty();
 
+    /** The mark of the request whose response the file last adopted. */
+    private Freshness.@Nullable Mark refreshed;
+
     /** The file's current record in the node log. */
     private @Nullable KnownNode recorded;
 
@@ -172,7 +175,8 @@ public final class OpenInode {
     }
 
     /**
-     * Updates the file and the node's attributes from the filer's state, unless there are local changes.
+     * Updates the file and the node's attributes from the filer's state, unless there are local changes. The request
+     * that began last wins, because it saw everything that had been committed when any of the others began.
      *
      * @param mark taken before the filer request
      * @return how long the attributes may be cached
@@ -180,7 +184,11 @@ public final class OpenInode {
     public long refresh(Entry current, FileAttributes seen, Freshness.Mark mark) throws IOException {
         return locked(() -> {
             if (hasChanges()) return 0L;
-            if (!mount.freshness().isChangedSince(node, mark)) file.refresh(current);
+            if (refreshed != null && mark.nanos() - refreshed.nanos() < 0) return 0L;
+            if (!mount.freshness().isChangedLocallySince(node, mark)) {
+                file.refresh(current);
+                refreshed = mark;
+            }
             return mount.freshness().accept(node, seen, mark);
         });
     }
