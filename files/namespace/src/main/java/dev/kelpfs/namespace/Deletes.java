@@ -64,7 +64,8 @@ final class Deletes {
                     options.deletesData() && !dropsCollection,
                     options.origin().ofSideEffect());
         }
-        remove(change, path, current.get(), options.deletesData(), options.origin());
+        Entry removed = isDirectory ? requireStillDirectory(change, path, current.get()) : current.get();
+        remove(change, path, removed, options.deletesData(), options.origin());
         if (dropsCollection) change.steps().deleteCollection(path.name());
         else if (isBucket && change.isReplicated() && !isShared(path, current.get()))
             change.steps().pruneCollection(path.name());
@@ -175,6 +176,14 @@ final class Deletes {
         if (current.filter(EntryMode::isDirectory).isPresent() && !change.entries.isEmpty(path))
             throw new ConflictException();
         return current;
+    }
+
+    /** Reads a cleared directory again, because another filer may have moved or replaced it between two batches. */
+    private static Entry requireStillDirectory(LockedTransaction change, EntryPath path, Entry directory)
+            throws IOException {
+        return revalidated(change, path, directory)
+                .filter(EntryMode::isDirectory)
+                .orElseThrow(ConflictException::new);
     }
 
     private void remove(LockedTransaction change, EntryPath path, Entry entry, boolean deletesData, Origin origin)

@@ -3,6 +3,7 @@ package dev.kelpfs.namespace;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.NamespaceException.Reason;
+import dev.kelpfs.namespace.changelog.ConflictException;
 import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.kelp.DirectoryMove;
@@ -67,6 +68,12 @@ final class Renames {
         if (isObject || !change.entries.isEmpty(to)) throw new NamespaceException(Reason.NOT_EMPTY, to);
         // Only expired entries can remain at the destination.
         deletes.clear(change, to, false, origin);
+        // Clearing many of them takes several commits, and the last one validates only what was read after the others.
+        if (change.isReplicated() && target.filter(EntryMode::isDirectory).isPresent()) {
+            boolean isUnchanged = change.entries.find(from).equals(Optional.of(source))
+                    && change.entries.find(to).equals(target);
+            if (!isUnchanged) throw new ConflictException();
+        }
         deletes.delete(change, to, DeleteOptions.DEFAULT.from(origin));
         writes.createParents(change, to, source, origin);
         boolean hasContents = EntryMode.isDirectory(source) && !change.entries.isEmpty(from);

@@ -42,6 +42,13 @@ class GroupSimulationTest {
                 seed -> new GroupWorkload(new SimulatedGroup(seed, Defect.NONE), true).run(OPERATIONS));
     }
 
+    /** In this round, a filer moves a directory between two commits of its recursive deletion by another. */
+    @Test
+    void recursiveDeleteRevalidatesItsRoot() throws IOException {
+        Seed seed = new Seed(-3896193368697284131L).derive(31);
+        new GroupWorkload(new SimulatedGroup(seed, Defect.NONE), true).run(OPERATIONS);
+    }
+
     @Test
     void seedDeterminesTheLog() throws IOException {
         Seed seed = Seed.announced("GroupSimulationTest.determinism");
