@@ -214,7 +214,8 @@ public final class FilerServer {
                 new RestoredVersions(),
                 environment.clock());
         server.addComponent(new RecoveryTasks(recovery, log, members, environment.ticker()));
-        BlockedWrites blocked = new BlockedWrites(recovery, members, environment.ticker(), server.threads());
+        BlockedWrites blocked =
+                server.addComponent(new BlockedWrites(recovery, members, environment.ticker(), server.threads()));
         client.reclaimWith(blocked);
         server.grpc(new RecoveryCalls(recovery, server.threads()));
         ChunkProxy proxy = server.addComponent(new ChunkProxy(

@@ -19,6 +19,7 @@ import io.grpc.Context;
 import io.grpc.Deadline;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +33,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +44,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Source: docs/design/undelete.md, Eviction.
  */
-public final class BlockedWrites implements SpaceReclaimer {
+public final class BlockedWrites implements SpaceReclaimer, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BlockedWrites.class);
 
     /** How long a write waits while space is being freed. A vacuum of a large volume takes minutes. */
@@ -59,6 +61,9 @@ public final class BlockedWrites implements SpaceReclaimer {
     /** How often a waiting write tries again, since space may also appear while an attempt waits for a vacuum. */
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
+    /** How long a new volume is left to the write that it was created for. */
+    private static final Duration UNUSED_GRACE = Duration.ofSeconds(5);
+
     private static final int MAX_PLACEMENTS = 256;
 
     /**
@@ -72,14 +77,16 @@ public final class BlockedWrites implements SpaceReclaimer {
     private final Ticker ticker;
     private final Executor threads;
 
-    /** The running attempts by placement. Each ends with whether its writes should try again. */
-    private final Map<AssignRequest, CompletableFuture<Boolean>> attempts = new ConcurrentHashMap<>();
+    /** The running attempts by placement. */
+    private final Map<AssignRequest, Attempt> attempts = new ConcurrentHashMap<>();
 
     /** Lets one attempt evict for a low disk, which all placements share. */
     private final ReentrantLock diskLock = new ReentrantLock();
 
     /** When a caller last stopped waiting because of its deadline. */
     private volatile long deferredNanos;
+
+    private volatile boolean isClosed;
 
     /**
      * Creates the reclaimer.
@@ -100,24 +107,36 @@ public final class BlockedWrites implements SpaceReclaimer {
         if (!failure.explanation().contains(NO_SLOTS)) return false;
         AssignRequest placement =
                 request.toBuilder().setCount(1).clearExpectedDataSize().build();
-        if (elapsed.compareTo(MAX_WAIT) >= 0
+        if (isClosed
+                || elapsed.compareTo(MAX_WAIT) >= 0
                 || Context.current().isCancelled()
                 || (attempts.size() >= MAX_PLACEMENTS && !attempts.containsKey(placement))) return false;
-        CompletableFuture<Boolean> created = new CompletableFuture<>();
-        CompletableFuture<Boolean> running = attempts.putIfAbsent(placement, created);
-        if (running == null) start(placement, created);
-
+        Attempt created = new Attempt(placement);
+        Attempt attempt = attempts.computeIfAbsent(placement, _ -> created);
+        attempt.waiters.incrementAndGet();
         try {
-            return (running == null ? created : running).get(RETRY_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
+            if (attempt == created) start(attempt);
+            return attempt.result.get(RETRY_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            Deadline deadline = Context.current().getDeadline();
-            if (deadline == null || deadline.timeRemaining(TimeUnit.NANOSECONDS) > DEADLINE_MARGIN.toNanos())
-                return true;
+            if (!isNearDeadline()) return true;
             deferredNanos = ticker.nanos();
             return false;
         } catch (ExecutionException e) {
             throw new IllegalStateException("attempts never complete exceptionally", e);
+        } finally {
+            attempt.waiters.decrementAndGet();
         }
+    }
+
+    private static boolean isNearDeadline() {
+        Deadline deadline = Context.current().getDeadline();
+        return deadline != null && deadline.timeRemaining(TimeUnit.NANOSECONDS) <= DEADLINE_MARGIN.toNanos();
+    }
+
+    /** Fails the waiting writes at their next try, since they may hold locks that the rest of a shutdown needs. */
+    @Override
+    public void close() {
+        isClosed = true;
     }
 
     /** Returns whether the error of an assignment is one that an eviction may remove. */
@@ -125,27 +144,27 @@ public final class BlockedWrites implements SpaceReclaimer {
         return error.contains(NO_SLOTS);
     }
 
-    /** Returns whether a gRPC caller has just had to stop waiting for space that is being freed, and should ask again. */
+    /** Returns whether the current gRPC call has just had to stop waiting for space that is being freed, and should ask again. */
     public boolean isReclaiming() {
-        return ticker.since(deferredNanos).compareTo(RETRY_INTERVAL) < 0;
+        return isNearDeadline() && ticker.since(deferredNanos).compareTo(RETRY_INTERVAL) < 0;
     }
 
-    private void start(AssignRequest placement, CompletableFuture<Boolean> result) {
+    private void start(Attempt attempt) {
         try {
             threads.execute(() -> {
                 boolean retries = false;
                 try {
-                    retries = new Attempt(placement).run();
+                    retries = attempt.run();
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 } finally {
-                    attempts.remove(placement);
-                    result.complete(retries);
+                    attempts.remove(attempt.placement);
+                    attempt.result.complete(retries);
                 }
             });
         } catch (RejectedExecutionException e) {
-            attempts.remove(placement);
-            result.complete(false);
+            attempts.remove(attempt.placement);
+            attempt.result.complete(false);
         }
     }
 
@@ -155,9 +174,14 @@ public final class BlockedWrites implements SpaceReclaimer {
         HOPELESS
     }
 
-    /** Frees space for one placement. Confined to one thread. */
+    /** Frees space for one placement. Confined to one thread, except for its result and the count of waiters. */
     private final class Attempt {
         private final AssignRequest placement;
+
+        /** Whether the writes should try again. */
+        private final CompletableFuture<Boolean> result = new CompletableFuture<>();
+
+        private final AtomicInteger waiters = new AtomicInteger();
 
         /** The deleted bucket whose slots are awaited, or empty. */
         private String evictedBucket = "";
@@ -171,6 +195,11 @@ public final class BlockedWrites implements SpaceReclaimer {
         /** The volume whose slot is awaited. */
         private Optional<VolumeId> evictedVolume = Optional.empty();
 
+        /** The volume that has been listed as unused since {@link #unusedNanos}. */
+        private Optional<VolumeId> unusedVolume = Optional.empty();
+
+        private long unusedNanos;
+
         /** Each vacuumed volume with its revision before, because a stale list shows its garbage again. */
         private final Set<List<Integer>> vacuumed = new HashSet<>();
 
@@ -183,8 +212,15 @@ public final class BlockedWrites implements SpaceReclaimer {
         /** Returns whether the writes should try again. An attempt lasts as long as it makes progress. */
         boolean run() throws InterruptedException {
             long startNanos = ticker.nanos();
+            long neededNanos = startNanos;
             while (ticker.since(progressNanos).compareTo(STALL_TIMEOUT) < 0
                     && ticker.since(startNanos).compareTo(MAX_WAIT) < 0) {
+                // Once the writes have left, a step would evict for nobody, and its probe could take a freed slot.
+                if (waiters.get() == 0) {
+                    if (ticker.since(neededNanos).compareTo(RETRY_INTERVAL) >= 0) return true;
+                    ticker.sleep(POLL_INTERVAL);
+                    continue;
+                }
                 try {
                     Progress progress = step();
                     if (progress != Progress.WAITING) return progress == Progress.HAS_SPACE;
@@ -193,6 +229,7 @@ public final class BlockedWrites implements SpaceReclaimer {
                     LOG.debug("failed to free space in collection \"{}\"", placement.getCollection(), e);
                     if (!isWaiting) return false;
                 }
+                neededNanos = ticker.nanos();
                 ticker.sleep(POLL_INTERVAL);
             }
             return false;
@@ -217,6 +254,8 @@ public final class BlockedWrites implements SpaceReclaimer {
             if (freesSlots(shortage, status)) return Progress.WAITING;
             SpaceShortage.Pool own = SpaceShortage.fullVolumes(placement, list, reserve);
             if (own.volumes().isEmpty() && freesVolume(list)) return Progress.WAITING;
+            boolean lacksOnlySlot = own.volumes().isEmpty() && shortage.pools().isEmpty();
+            if (lacksOnlySlot && !isIdle && freesUnusedVolume(list)) return Progress.WAITING;
             evictFromDisks(shortage);
             evictFromOwn(own);
             Duration sinceEviction = Eviction.sinceEviction(status());
@@ -240,9 +279,11 @@ public final class BlockedWrites implements SpaceReclaimer {
         /** Gives up one volume of another collection that has only held data, and returns whether it is being deleted. */
         private boolean freesVolume(VolumeListResponse list) throws NamespaceException, IOException {
             Map<VolumeId, Long> liveChunks = new HashMap<>();
-            for (VolumeInformationMessage volume : SpaceShortage.slotHolders(placement, list))
+            for (VolumeInformationMessage volume : SpaceShortage.slotHolders(placement, list)) {
+                if (SpaceShortage.isUnused(volume)) continue;
                 liveChunks.merge(
                         new VolumeId(volume.getId()), volume.getFileCount() - volume.getDeleteCount(), Math::max);
+            }
             if (liveChunks.isEmpty()) return false;
             if (evictedVolume.filter(liveChunks::containsKey).isEmpty()) {
                 evictedVolume = liveChunks.entrySet().stream()
@@ -253,15 +294,39 @@ public final class BlockedWrites implements SpaceReclaimer {
                 if (evictedVolume.isEmpty()) return false;
                 progressNanos = ticker.nanos();
             }
+            deleteIfEmpty(evictedVolume.get());
+            return true;
+        }
+
+        /**
+         * Takes back a freed slot that went to a volume whose write never came, and returns whether there is such a
+         * volume. Any assignment creates one, even a probe, a hedge or that of a client which then gives up.
+         */
+        private boolean freesUnusedVolume(VolumeListResponse list) throws IOException {
+            List<VolumeId> unused = SpaceShortage.slotHolders(placement, list).stream()
+                    .filter(SpaceShortage::isUnused)
+                    .map(volume -> new VolumeId(volume.getId()))
+                    .toList();
+            if (unused.isEmpty()) return false;
+            if (unusedVolume.filter(unused::contains).isEmpty()) {
+                unusedVolume = Optional.of(Collections.max(unused));
+                unusedNanos = ticker.nanos();
+                progressNanos = unusedNanos;
+            }
+            if (ticker.since(unusedNanos).compareTo(UNUSED_GRACE) >= 0) deleteIfEmpty(unusedVolume.orElseThrow());
+            return true;
+        }
+
+        /** The list may be stale, so the volume servers decide whether the volume is empty. */
+        private void deleteIfEmpty(VolumeId volume) throws IOException {
             PruneCollectionRequest request = PruneCollectionRequest.newBuilder()
-                    .setVolumeId(evictedVolume.get().bits())
+                    .setVolumeId(volume.bits())
                     .build();
             masters.callLeader(
-                    "deletion of empty volume " + evictedVolume.get(),
+                    "deletion of empty volume " + volume,
                     master -> MastersGrpc.newBlockingStub(master.getChannel())
                             .withDeadline(master.getCallOptions().getDeadline())
                             .pruneCollection(request));
-            return true;
         }
 
         /** Evicts one deleted bucket at a time, and returns whether its volumes are still being deleted. */

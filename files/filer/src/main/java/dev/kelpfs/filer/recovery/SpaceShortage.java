@@ -109,9 +109,12 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
                 .filter(disk -> disk.getFreeVolumeCount() <= 0)
                 .flatMap(disk -> disk.getVolumeInfosList().stream())
                 .filter(volume -> !volume.getCollection().equals(request.getCollection()))
-                // A volume that has never been used was just created for a write.
-                .filter(volume -> volume.getFileCount() > 0 || volume.getCompactRevision() > 0)
                 .toList();
+    }
+
+    /** Returns whether nothing has ever been written to a volume. It may just have been created for a write. */
+    static boolean isUnused(VolumeInformationMessage volume) {
+        return volume.getFileCount() == 0 && volume.getCompactRevision() == 0;
     }
 
     /** Returns a pool without the volumes whose vacuum does not fit on a disk of this shortage. */

@@ -121,13 +121,17 @@ class BlockedWritesIT {
                         .body())
                 .isEqualTo(CONTENT);
 
-        // Unreliable on a loaded machine for an unknown reason, so it runs only on request.
-        if (!Boolean.getBoolean("kelp.slotRelease")) return;
         // The bucket stays, but its volume now has only held data.
         for (String name : List.of("live", "other")) delete("/buckets/third/" + name);
         Await.until(
                 "the volume gives its slot to another bucket",
                 Await.MAX_TIMEOUT,
-                () -> put("/buckets/fourth/file").status() == 201);
+                () -> assign("/buckets/fourth/file").isEmpty());
+
+        // That write is abandoned, so the slot has gone to a volume that nobody uses.
+        Await.until(
+                "the unused volume gives its slot to another bucket",
+                Await.MAX_TIMEOUT,
+                () -> put("/buckets/fifth/file").status() == 201);
     }
 }
