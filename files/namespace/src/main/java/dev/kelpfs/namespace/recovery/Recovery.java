@@ -102,6 +102,7 @@ public final class Recovery {
                 .addAllHeld(metadata.held().usage().values())
                 .putAllSnapshotBytes(exclusive)
                 .setNowNanos(metadata.nowNanos())
+                .setMaxWindowSeconds(metadata.store().eventRetention().toSeconds())
                 .build();
     }
 

@@ -120,7 +120,7 @@ public final class ClusterRestore {
                 reporter.progress("restoring metadata", "entries").withTotal(entryCount, 0)) {
             createEntries(backup, checkpoint, skipsLost, progress);
         }
-        int snapshots = new SnapshotRestore(saved, filer, recovery, this::reportLost).run();
+        int snapshots = new SnapshotRestore(saved, filer, recovery, reporter, this::reportLost).run();
         reporter.message("restored " + restored + " entries" + (snapshots > 0 ? ", " + snapshots + " snapshots" : "")
                 + " and " + volumes + " volumes" + (lost > 0 ? ", skipped " + lost + " files without data" : ""));
         if (lost > 0 && !skipsLost) return false;

@@ -1,5 +1,6 @@
 package dev.kelpfs.admin.backup;
 
+import dev.kelpfs.admin.Reporter;
 import dev.kelpfs.admin.files.RecoveryClient;
 import dev.kelpfs.admin.files.RecoveryClient.Visitor;
 import dev.kelpfs.core.FileId;
@@ -16,6 +17,7 @@ import dev.kelpfs.wire.kelp.RetentionState;
 import dev.kelpfs.wire.kelp.SnapshotImport;
 import dev.kelpfs.wire.kelp.SnapshotSchedule;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +39,7 @@ final class SnapshotRestore {
     private final SavedCluster saved;
     private final FilerClient filer;
     private final RecoveryClient recovery;
+    private final Reporter reporter;
     private final Visitor<String> lost;
 
     /** The registered snapshots by their saved ids. */
@@ -67,10 +70,12 @@ final class SnapshotRestore {
      *
      * @param lost receives a description of each file that is left out because its data is missing
      */
-    SnapshotRestore(SavedCluster saved, FilerClient filer, RecoveryClient recovery, Visitor<String> lost) {
+    SnapshotRestore(
+            SavedCluster saved, FilerClient filer, RecoveryClient recovery, Reporter reporter, Visitor<String> lost) {
         this.saved = saved;
         this.filer = filer;
         this.recovery = recovery;
+        this.reporter = reporter;
         this.lost = lost;
     }
 
@@ -159,10 +164,15 @@ final class SnapshotRestore {
                 .setStrict(state.getStrict())
                 .setReservePercent(state.getReservePercent())
                 .build());
+        long maxSeconds = recovery.status().getMaxWindowSeconds();
         for (RetentionRule rule : state.getRulesList()) {
+            if (rule.getWindowSeconds() > maxSeconds) {
+                reporter.warning("the retention window of " + rule.getPath() + " was shortened to "
+                        + Duration.ofSeconds(maxSeconds).toHours() + "h, the maximum of this metadata store");
+            }
             recovery.configure(ConfigureRetentionRequest.newBuilder()
                     .setPath(rule.getPath())
-                    .setWindowSeconds(rule.getWindowSeconds())
+                    .setWindowSeconds(Math.min(rule.getWindowSeconds(), maxSeconds))
                     .build());
         }
         for (SnapshotSchedule schedule : state.getSchedulesList()) {

@@ -41,7 +41,7 @@ record BackupDirectory(Path path) {
         return new MasterRpc(List.of(cluster.masterAddress()), channels, Ticker.system(), Duration.ZERO);
     }
 
-    private static RecoveryClient recovery(InProcessCluster cluster, RpcChannels channels) throws IOException {
+    static RecoveryClient recovery(InProcessCluster cluster, RpcChannels channels) throws IOException {
         return new RecoveryClient(channels, Ticker.system(), cluster.filer());
     }
 
@@ -74,6 +74,11 @@ record BackupDirectory(Path path) {
     }
 
     boolean restore(InProcessCluster cluster, FilerClient filer, RpcChannels channels) throws IOException {
+        return restore(cluster, filer, channels, _ -> {});
+    }
+
+    boolean restore(InProcessCluster cluster, FilerClient filer, RpcChannels channels, Consumer<String> onMessage)
+            throws IOException {
         try (SavedCluster saved = open(channels)) {
             return new ClusterRestore(
                             saved,
@@ -81,7 +86,7 @@ record BackupDirectory(Path path) {
                             recovery(cluster, channels),
                             masters(cluster, channels),
                             environment(),
-                            _ -> {})
+                            onMessage::accept)
                     .run(false);
         }
     }

@@ -208,7 +208,13 @@ public final class InProcessCluster implements AutoCloseable {
      * @param usesLocalVolumes whether the filer calls the most recently started volume server directly, as in {@code weed server}
      */
     public Server startFiler(boolean usesLocalVolumes) throws IOException, InterruptedException {
-        ServerFactory factory = ClusterBuilder.filer(directory.resolve("names"), identity());
+        return startFiler(usesLocalVolumes, identity());
+    }
+
+    /** Like {@link #startFiler(boolean)}, with other settings. */
+    Server startFiler(boolean usesLocalVolumes, UnaryOperator<FilerConfig> settings)
+            throws IOException, InterruptedException {
+        ServerFactory factory = ClusterBuilder.filer(directory.resolve("names"), settings);
         Server started =
                 add(usesLocalVolumes ? factory : factory.withoutLocalVolumes()).server();
         filer = started;

@@ -6,15 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kelpfs.cli.client.BackupDirectory.Saved;
 import dev.kelpfs.cli.client.FaultyCalls.CrashPoint;
 import dev.kelpfs.client.Placement;
+import dev.kelpfs.filer.FilerConfig;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
+import dev.kelpfs.wire.kelp.ConfigureRetentionRequest;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -55,6 +62,46 @@ class InterruptedRestoreIT {
                 save(backup, next, to);
                 assertThatThrownBy(() -> restoreUntilCall(0, backup, next, to))
                         .hasMessageContaining("the cluster already has volumes");
+            }
+        }
+    }
+
+    @Test
+    void windowIsShortenedToMaximumOfNewStore(TestDirectory directory, TestDirectory first, TestDirectory second)
+            throws Exception {
+        BackupDirectory backup = new BackupDirectory(directory.path());
+        try (InProcessCluster old = new InProcessCluster(first);
+                InProcessCluster next = new InProcessCluster(second)) {
+            old.startServer("data", "r1");
+            next.startServer("data", "r1");
+            // Like Redis, the in-memory store allows one day.
+            next.startFiler(false, config -> config.with(FilerConfig.STORE, Optional.empty()));
+            try (FilerClient from = BackupDirectory.connect(old);
+                    FilerClient to = FilerClient.connect(FilerClientOptions.of(next.filer()))) {
+                for (var window : Map.of("/long", 72, "/short", 2).entrySet()) {
+                    BackupDirectory.recovery(old, old.channels())
+                            .configure(ConfigureRetentionRequest.newBuilder()
+                                    .setPath(window.getKey())
+                                    .setWindowSeconds(window.getValue() * 3600L)
+                                    .build());
+                }
+                store(from, "/long/file", "");
+                save(backup, old, from);
+
+                List<String> messages = new ArrayList<>();
+                assertThat(backup.restore(next, to, next.channels(), messages::add))
+                        .isTrue();
+                assertThat(messages)
+                        .filteredOn(text -> text.contains("window"))
+                        .singleElement()
+                        .asString()
+                        .contains("/long was shortened to 24h");
+                assertThat(BackupDirectory.recovery(next, next.channels())
+                                .status()
+                                .getState()
+                                .getRulesList())
+                        .extracting(rule -> rule.getPath() + " " + rule.getWindowSeconds())
+                        .containsExactlyInAnyOrder("/long 86400", "/short 7200");
             }
         }
     }
