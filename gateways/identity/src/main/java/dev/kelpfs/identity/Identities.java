@@ -324,7 +324,9 @@ public final class Identities {
      * account's only user. The identity may be stale, having been read before a configuration change.
      */
     public boolean isWholeAccount(Identity identity) {
-        if (identity.isRestricted() || !byName.containsKey(identity.name())) return false;
+        // A directory or web identity user may have the same name as an unrelated IAM user.
+        if (!identity.principal().isUser() || identity.isRestricted() || !byName.containsKey(identity.name()))
+            return false;
         return identity.account().isSeparate()
                 ? identity.principal().isRoot()
                 : perAccount.getOrDefault(identity.account().id(), 0L) == 1;

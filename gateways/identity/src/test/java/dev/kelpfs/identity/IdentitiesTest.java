@@ -2,7 +2,9 @@ package dev.kelpfs.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.identity.policy.PolicySet;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class IdentitiesTest {
@@ -32,6 +34,21 @@ class IdentitiesTest {
         assertThat(reloaded.isWholeAccount(holder(all, "DORA")))
                 .as("an identity from a request that started before the reload")
                 .isTrue();
+    }
+
+    @Test
+    void federatedNamesakeDoesNotActAsAccount() {
+        Identities all = Identities.parse(
+                "{\"identities\": [{\"name\": \"anna\", \"account\": {\"id\": \"000000000000\"}}]}", name -> "");
+        Identity user = all.named("anna").orElseThrow();
+        Principal federated = new Principal(
+                "arn:aws:sts::000000000000:federated-user/anna",
+                "000000000000:anna",
+                List.of(Principal.DEFAULT_ACCOUNT),
+                Map.of(),
+                PolicySet.NONE);
+        assertThat(all.isWholeAccount(user)).isTrue();
+        assertThat(all.isWholeAccount(user.as(federated))).isFalse();
     }
 
     @Test

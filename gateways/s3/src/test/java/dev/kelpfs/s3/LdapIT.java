@@ -38,6 +38,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -193,22 +195,45 @@ class LdapIT {
                     .contains("<Code>AccessDenied<", "no [ldap.grant] section");
             String session = login(cluster, "ANNA", PASSWORD);
             assertThat(session).contains("<AssumeRoleWithLDAPIdentityResult>");
-            try (S3Client s3 = S3Client.builder()
-                    .endpointOverride(cluster.url())
-                    .forcePathStyle(true)
-                    .region(Region.US_EAST_1)
-                    .credentialsProvider(StaticCredentialsProvider.create(AwsSessionCredentials.create(
-                            element(session, "AccessKeyId"),
-                            element(session, "SecretAccessKey"),
-                            element(session, "SessionToken"))))
-                    .httpClient(UrlConnectionHttpClient.create())
-                    .build()) {
+            try (S3Client s3 = client(cluster, credentials(session))) {
                 s3.putObject(put -> put.bucket("homes").key("anna/a"), RequestBody.empty());
                 assertThat(EncryptionIT.codeOf(
                                 () -> s3.putObject(put -> put.bucket("homes").key("ben/a"), RequestBody.empty())))
                         .isEqualTo("AccessDenied");
             }
         }
+    }
+
+    @Test
+    void userDoesNotSeeTheBucketsOfAnIamUserWithItsName(TestDirectory data) throws Exception {
+        Optional<LdapDirectory> directory = Optional.of(directory(url, GROUPS + "start_tls = false"));
+        Identities users = Identities.parse("""
+                {"identities": [{"name": "anna", "credentials": [{"accessKey": "ANNA", "secretKey": "secret"}],
+                                 "policyNames": ["home"]}],
+                 "policies": [{"name": "home", "content":
+                  "{\\"Statement\\": [{\\"Effect\\": \\"Allow\\", \\"Action\\": \\"s3:CreateBucket\\", \\"Resource\\": \\"*\\"}]}"}]}""", name -> "");
+        try (S3Cluster cluster = S3Cluster.start(data, users, config -> config.with(S3Config.LDAP, directory));
+                S3Client iam = client(cluster, AwsBasicCredentials.create("ANNA", "secret"))) {
+            iam.createBucket(create -> create.bucket("of-iam"));
+            try (S3Client ldap = client(cluster, credentials(login(cluster, "anna", PASSWORD)))) {
+                assertThat(ldap.listBuckets().buckets()).isEmpty();
+            }
+        }
+    }
+
+    private static AwsCredentials credentials(String session) {
+        return AwsSessionCredentials.create(
+                element(session, "AccessKeyId"), element(session, "SecretAccessKey"), element(session, "SessionToken"));
+    }
+
+    private static S3Client client(S3Cluster cluster, AwsCredentials credentials) {
+        return S3Client.builder()
+                .endpointOverride(cluster.url())
+                .forcePathStyle(true)
+                .region(Region.US_EAST_1)
+                .credentialsProvider(StaticCredentialsProvider.create(credentials))
+                .httpClient(UrlConnectionHttpClient.create())
+                .build();
     }
 
     private static String element(String xml, String name) {

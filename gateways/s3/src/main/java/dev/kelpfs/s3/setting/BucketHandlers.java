@@ -15,6 +15,7 @@ import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.ActionKind;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.identity.Identity;
+import dev.kelpfs.identity.Principal;
 import dev.kelpfs.identity.policy.Policy.Decision;
 import dev.kelpfs.identity.policy.PolicyRequest;
 import dev.kelpfs.s3.acl.AccessControlList;
@@ -150,9 +151,17 @@ public final class BucketHandlers {
         });
     }
 
+    /**
+     * Returns whether the caller created a bucket. Roles and external users, which belong to the default account, may be
+     * named like an unrelated IAM user, so the name alone decides only among IAM users.
+     */
     private static boolean isOwner(Identity caller, Entry bucket) {
-        return caller.name()
-                .equals(bucket.getExtendedOrDefault(CREATOR, ByteString.EMPTY).toStringUtf8());
+        String owner = ObjectAttributes.owner(bucket);
+        boolean isAmongUsers = caller.principal().isUser() && !owner.equals(Principal.DEFAULT_ACCOUNT);
+        return (isAmongUsers || caller.account().id().equals(owner))
+                && caller.name()
+                        .equals(bucket.getExtendedOrDefault(CREATOR, ByteString.EMPTY)
+                                .toStringUtf8());
     }
 
     /**
