@@ -73,8 +73,9 @@ final class PortProtection implements AutoCloseable {
         if (!List.of("auto", "on", "off").contains(mode))
             throw new ConfigurationException("-protect must be auto, on or off, got \"" + mode + "\"");
         if (LocalKeys.hasAnyKey(configured)) return ofOwnKeys(configured, mode.equals("on"));
-        boolean mayOpen = mode.equals("auto") && isLoopback(flags);
-        if (mode.equals("off") || (mayOpen && !flags.isOn("s3")))
+        // Only the S3 gateway can tell that no access key is configured.
+        boolean mayOpen = mode.equals("auto") && isLoopback(flags) && flags.isOn("s3");
+        if (mode.equals("off"))
             return new PortProtection(
                     Optional.empty(), false, "OPEN: the files port needs no key; -protect=on closes it");
         if (configured.flag("grpc.trustNetwork", false)) {

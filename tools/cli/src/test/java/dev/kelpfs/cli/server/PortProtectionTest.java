@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.cli.FakeWorld;
 import dev.kelpfs.cli.command.Invocation;
+import dev.kelpfs.cli.command.LocalKeys;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.disk.real.RealDisk;
@@ -42,7 +43,7 @@ class PortProtectionTest {
                 """);
     }
 
-    private boolean opens(String... arguments) throws ConfigurationException {
+    private PortProtection protection(String... arguments) throws ConfigurationException {
         ParseResult read = new CommandLine(
                         MiniCommand.COMMAND.flags(), Map.of(), world.context().files())
                 .read(List.of(arguments));
@@ -52,8 +53,12 @@ class PortProtectionTest {
                 ((ParseResult.Parsed) read).values(),
                 List.of(),
                 world.context());
+        return PortProtection.of(invocation, Configuration.of(Map.of()));
+    }
+
+    private boolean opens(String... arguments) throws ConfigurationException {
         AtomicBoolean isOpen = new AtomicBoolean();
-        try (PortProtection protection = PortProtection.of(invocation, Configuration.of(Map.of()))) {
+        try (PortProtection protection = protection(arguments)) {
             protection.onChange(isOpen::set);
             protection.openUntil(() -> false, world.ticker);
         }
@@ -67,6 +72,15 @@ class PortProtectionTest {
         assertThat(opens("-ip=", "-ip.bind=127.0.0.1")).isTrue();
         for (String flag : List.of("-ip=", "-ip=10.0.0.7", "-ip.bind=0.0.0.0", "-s3.ip.bind=0.0.0.0", "-protect=on"))
             assertThat(opens(flag)).as(flag).isFalse();
+    }
+
+    @Test
+    void staysProtectedWithoutTheS3Gateway() throws Exception {
+        try (PortProtection protection = protection("-s3=false")) {
+            assertThat(LocalKeys.missingKeys(protection.addKeys(Configuration.of(Map.of()))))
+                    .isEmpty();
+        }
+        assertThat(opens("-s3=false")).isFalse();
     }
 
     @Test
