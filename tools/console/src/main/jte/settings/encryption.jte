@@ -2,6 +2,7 @@
 @param String bucket
 @param String algorithm
 @param String kmsKey
+@param boolean hasBucketKey
 @param boolean mayChange
 <p>
   @if(algorithm.isEmpty())
@@ -22,6 +23,7 @@
       </select>
     </label>
     <label>Key ID (SSE-KMS only) <input name="kmsKey" value="${kmsKey}" spellcheck="false"></label>
+    <label class="check"><input type="checkbox" name="bucketKey" checked="${hasBucketKey}"> Use a bucket key</label>
     <button class="primary">Save encryption</button>
   </form>
 @endif

@@ -195,6 +195,11 @@ class StoragePagesIT {
                 .contains("retained for 2 years in governance mode");
         assertThat(text(browser.send("bucket-encryption", "bucket", "tuned", "algorithm", "AES256")))
                 .contains("encrypted with SSE-S3");
+        String checked = "name=\"bucketKey\" checked";
+        assertThat(browser.open(SettingsTab.ENCRYPTION.link("tuned")).body()).doesNotContain(checked);
+        assertThat(browser.send("bucket-encryption", "bucket", "tuned", "algorithm", "aws:kms", "bucketKey", "on")
+                        .body())
+                .contains(checked);
         assertThat(text(browser.send("bucket-encryption", "bucket", "tuned"))).contains("Not enabled");
         assertThat(text(browser.send("bucket-tags", "bucket", "tuned", "tag", "cost", "value", "sales")))
                 .contains("cost sales");

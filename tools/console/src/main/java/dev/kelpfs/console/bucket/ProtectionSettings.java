@@ -103,16 +103,16 @@ public final class ProtectionSettings {
     }
 
     Content encryption(LoginSession session, String bucket, boolean mayChange) {
-        Optional<ServerSideEncryptionByDefault> rule = storage.setting(s3 ->
+        Optional<ServerSideEncryptionRule> stored = storage.setting(s3 ->
                         s3.getBucketEncryption(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session))))
-                .map(found -> found.serverSideEncryptionConfiguration()
-                        .rules()
-                        .getFirst()
-                        .applyServerSideEncryptionByDefault());
+                .map(found -> found.serverSideEncryptionConfiguration().rules().getFirst());
+        Optional<ServerSideEncryptionByDefault> rule =
+                stored.map(ServerSideEncryptionRule::applyServerSideEncryptionByDefault);
         return TEMPLATES.settingsEncryption(
                 bucket,
                 rule.map(ServerSideEncryptionByDefault::sseAlgorithmAsString).orElse(""),
                 rule.map(ServerSideEncryptionByDefault::kmsMasterKeyID).orElse(""),
+                stored.map(ServerSideEncryptionRule::bucketKeyEnabled).orElse(false),
                 mayChange);
     }
 
@@ -129,6 +129,7 @@ public final class ProtectionSettings {
             ServerSideEncryptionRule rule = ServerSideEncryptionRule.builder()
                     .applyServerSideEncryptionByDefault(
                             to -> to.sseAlgorithm(algorithm).kmsMasterKeyID(key.isEmpty() ? null : key))
+                    .bucketKeyEnabled(!context.field("bucketKey").isEmpty())
                     .build();
             storage.call(s3 -> s3.putBucketEncryption(of -> of.bucket(bucket)
                     .serverSideEncryptionConfiguration(all -> all.rules(rule))
