@@ -22,6 +22,8 @@ public enum MemoryBudget {
     MANIFESTS(Region.HEAP, 8),
     /** Files that are being decompressed for clients. */
     DECOMPRESSION(Region.HEAP, 3),
+    /** The bodies of requests to the table catalog. */
+    CATALOG_BODIES(Region.HEAP, 16),
     /** Cached entries. */
     ENTRY_CACHE(Region.HEAP, 16, 1024),
     /** Streamed request bodies that wait for their handlers. */

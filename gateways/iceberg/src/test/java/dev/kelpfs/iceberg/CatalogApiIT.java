@@ -9,7 +9,10 @@ import dev.kelpfs.s3.table.CatalogSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +96,10 @@ class CatalogApiIT extends CatalogTestBase {
     }
 
     private static void importServiceAccount(String key, String secret, String actions) {
+        importWithStatements(key, secret, "{'Effect':'Allow','Action':[" + actions + "],'Resource':'*'}");
+    }
+
+    private static void importWithStatements(String key, String secret, String statements) {
         SignedClient iam = new SignedClient(CatalogCluster.s3Url(cluster.local), "iam", "admin");
         iam.send("POST", "", "Action=ImportUser&Name=parent&Record={'actions':['Admin']}")
                 .expect(200);
@@ -101,8 +108,7 @@ class CatalogApiIT extends CatalogTestBase {
                         "",
                         "Action=ImportServiceAccount&Parent=parent&Name=" + key
                                 + "&Record={'credential':{'accessKey':'" + key + "','secretKey':'" + secret + "'}}"
-                                + "&PolicyDocument={'Version':'2012-10-17','Statement':[{'Effect':'Allow','Action':["
-                                + actions + "],'Resource':'*'}]}")
+                                + "&PolicyDocument={'Version':'2012-10-17','Statement':[" + statements + "]}")
                 .expect(200);
     }
 
@@ -117,6 +123,50 @@ class CatalogApiIT extends CatalogTestBase {
         VendedFileIO io = vended(rest("limited"), "orders");
         io.send("GET", file, new byte[0]).expect(200);
         io.send("PUT", file + "2", CONTENT).expect(403);
+    }
+
+    @Test
+    void renewalAndVendingKeepTheIssueTime() throws IOException {
+        String file = append(create("orders"), "a").location();
+        Instant revoked = Instant.now().plus(Duration.ofMinutes(15)).truncatedTo(ChronoUnit.SECONDS);
+        importWithStatements(
+                "revoked",
+                "secret",
+                "{'Effect':'Allow','Action':'*','Resource':'*'},{'Effect':'Deny','Action':'s3:GetObject','Resource':'*',"
+                        + "'Condition':{'DateLessThan':{'aws:TokenIssueTime':'" + revoked + "'}}}");
+        String later = CatalogCluster.catalogUrl(cluster.startGateway(config -> config, Duration.ofMinutes(30)));
+
+        Map.of(EXCHANGE + token("revoked"), 403, LOGIN.replace("reader", "revoked") + "secret", 200)
+                .forEach((form, status) -> {
+                    String token = Reply.to(HttpRequest.newBuilder(URI.create(later + "/v1/oauth/tokens"))
+                                    .POST(BodyPublishers.ofString(form)))
+                            .expect(200)
+                            .json()
+                            .get("access_token")
+                            .asString();
+                    JsonNode config = Reply.to(HttpRequest.newBuilder(URI.create(later + "/" + TABLES + "/orders"))
+                                    .header("Authorization", "Bearer " + token))
+                            .expect(200)
+                            .json()
+                            .get("config");
+                    new SignedClient(
+                                    CatalogCluster.s3Url(cluster.local) + "/",
+                                    "s3",
+                                    config.get("s3.access-key-id").asString(),
+                                    config.get("s3.secret-access-key").asString(),
+                                    config.get("s3.session-token").asString())
+                            .send("GET", target(file))
+                            .expect(status);
+                });
+    }
+
+    @Test
+    void registrationDoesNotQuoteAnInvalidFile() {
+        s3.send("PUT", "lake/private/files/a.metadata.json", "confidential").expect(200);
+        assertThatThrownBy(() -> catalog.registerTable(id("new"), "s3://lake/private/files/a.metadata.json"))
+                .isInstanceOf(BadRequestException.class)
+                .hasMessageContaining("Invalid metadata file")
+                .hasMessageNotContaining("confidential");
     }
 
     @Test

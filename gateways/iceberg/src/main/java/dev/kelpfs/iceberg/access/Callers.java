@@ -102,7 +102,7 @@ public final class Callers {
         long seconds = context.settings().credentialLifetime().toSeconds();
         SignedSession signed = identities.sign(caller.session().toBuilder()
                 .putClaims(OAUTH_CLAIM, "true")
-                .setIssued(now)
+                .setIssued(issued(caller.session(), now))
                 .setExpires(now + seconds));
         Optional<String> proof = proof(caller.session(), signed.key());
         if (proof.isEmpty()) return error(401, "invalid_client", "The access key has been deleted");
@@ -113,6 +113,14 @@ public final class Callers {
                                 .put("issued_token_type", "urn:ietf:params:oauth:token-type:access_token")
                                 .put("expires_in", seconds)))
                 .header("Cache-Control", "no-store");
+    }
+
+    /**
+     * Returns the issue time, in epoch seconds, of a session derived from another. It is inherited, so that renewal does not
+     * escape a policy that revokes sessions by {@code aws:TokenIssueTime}.
+     */
+    static long issued(IamSession parent, long now) {
+        return parent.getIssued() == 0 ? now : parent.getIssued();
     }
 
     private static Response error(int status, String code, String description) {

@@ -74,7 +74,7 @@ public final class VendedCredentials {
         IamSession.Builder session = parent.toBuilder()
                 .removeClaims(Callers.OAUTH_CLAIM)
                 .addPolicies(limit)
-                .setIssued(now)
+                .setIssued(Callers.issued(parent, now))
                 .setExpires(isRenewable ? expires : Math.min(expires, parent.getExpires()));
         if (caller.identity().principal().limits().isEmpty()) session.addPolicies(ALLOW_ALL);
         SignedSession signed = context.identities().sign(session);

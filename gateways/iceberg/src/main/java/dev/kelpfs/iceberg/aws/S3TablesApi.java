@@ -2,6 +2,7 @@ package dev.kelpfs.iceberg.aws;
 
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.core.json.JsonTree;
+import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.iceberg.access.Caller;
@@ -9,6 +10,7 @@ import dev.kelpfs.iceberg.access.Callers;
 import dev.kelpfs.iceberg.access.TableAccess;
 import dev.kelpfs.iceberg.aws.Operations.Operation;
 import dev.kelpfs.iceberg.route.Failure;
+import dev.kelpfs.iceberg.route.RequestBody;
 import dev.kelpfs.iceberg.route.Router;
 import dev.kelpfs.iceberg.table.TableChange;
 import dev.kelpfs.iceberg.table.Tables;
@@ -40,8 +42,8 @@ public final class S3TablesApi {
     }
 
     public Response handle(Request request, RequestContext exchange) {
-        try {
-            byte[] body = Router.body(request);
+        try (RequestBody held = new RequestBody()) {
+            byte[] body = held.read(new BodyInputStream(request.body()));
             Caller caller = callers.authenticate(request, body);
             Router.Match<Operation> route = operations
                     .find(request)

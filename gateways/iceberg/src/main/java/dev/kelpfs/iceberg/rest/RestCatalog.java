@@ -1,5 +1,6 @@
 package dev.kelpfs.iceberg.rest;
 
+import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.iceberg.access.Caller;
@@ -9,6 +10,7 @@ import dev.kelpfs.iceberg.access.TableAction;
 import dev.kelpfs.iceberg.access.VendedCredentials;
 import dev.kelpfs.iceberg.rest.RestCall.Handler;
 import dev.kelpfs.iceberg.route.Failure;
+import dev.kelpfs.iceberg.route.RequestBody;
 import dev.kelpfs.iceberg.route.Router;
 import dev.kelpfs.iceberg.table.Tables;
 import dev.kelpfs.iceberg.table.Views;
@@ -56,8 +58,8 @@ public final class RestCatalog {
     }
 
     public Response handle(Request request) {
-        try {
-            byte[] body = Router.body(request);
+        try (RequestBody held = new RequestBody()) {
+            byte[] body = held.read(new BodyInputStream(request.body()));
             if (request.method().equals(HttpMethod.POST) && request.rawPath().equals("/v1/oauth/tokens"))
                 return callers.issueToken(request, body);
             Caller caller = callers.authenticate(request, body);

@@ -1,10 +1,8 @@
 package dev.kelpfs.iceberg.route;
 
-import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.PercentCoding;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.tables.TableException.Reason;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,8 +15,6 @@ import java.util.Optional;
  * @param <H> the type of the handlers
  */
 public final class Router<H> {
-    private static final int MAX_BODY_BYTES = 4 << 20;
-
     private final Map<List<String>, H> routes = new LinkedHashMap<>();
 
     /**
@@ -58,13 +54,6 @@ public final class Router<H> {
     private static String decode(String segment) {
         return PercentCoding.decodeQueryPart(segment)
                 .orElseThrow(() -> Reason.INVALID.failure("Invalid percent-encoding in the path: " + segment));
-    }
-
-    /** Reads a request's whole body. */
-    public static byte[] body(Request request) throws IOException {
-        byte[] body = new BodyInputStream(request.body()).readNBytes(MAX_BODY_BYTES + 1);
-        if (body.length <= MAX_BODY_BYTES) return body;
-        throw Reason.INVALID.failure("The request body exceeds " + MAX_BODY_BYTES + " bytes");
     }
 
     /** Returns a query parameter that sets a page size, or the maximum if it is missing or larger. */

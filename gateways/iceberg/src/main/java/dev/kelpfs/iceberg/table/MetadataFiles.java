@@ -24,9 +24,12 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
 import org.apache.iceberg.TableProperties;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads and writes the metadata of tables as S3 objects, with the bucket's encryption and quota. Thread-safe. */
 public final class MetadataFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataFiles.class);
     private static final int MAX_JSON_BYTES = 128 << 20;
     private static final String GZIP_SUFFIX = ".gz.metadata.json";
 
@@ -77,7 +80,9 @@ public final class MetadataFiles {
         try {
             return parser.apply(url, new String(json, StandardCharsets.UTF_8));
         } catch (RuntimeException e) {
-            throw Reason.INVALID.failure("Invalid metadata file " + url + ": " + e.getMessage());
+            // The parser quotes the file, which the caller may have no permission to read.
+            LOG.debug("failed to parse {}", url, e);
+            throw Reason.INVALID.failure("Invalid metadata file " + url + ": expected Iceberg metadata in JSON");
         }
     }
 
