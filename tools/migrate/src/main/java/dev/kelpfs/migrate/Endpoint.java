@@ -172,6 +172,11 @@ public final class Endpoint implements AutoCloseable {
         }
     }
 
+    /** Returns the host, and the port if the URL has one. */
+    String address() {
+        return url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
+    }
+
     @Override
     public String toString() {
         return url.toString();

@@ -108,7 +108,7 @@ final class ObjectMigration {
         } else if (stored.isPresent() && stored.get().modified().isAfter(version.modified())) {
             fail(version, "Kelp has a newer object with this key, which was kept");
         } else {
-            copy(version, version.importHeaders(order));
+            copy(version, version.importHeaders(order, source.address()));
             verifyContent(version);
             copied.add(version);
         }
@@ -174,10 +174,10 @@ final class ObjectMigration {
         report.failed(version, reason);
     }
 
-    /** Deletes a version, unless it was written to Kelp directly. */
+    /** Deletes a version, unless it was written to Kelp directly or imported from another source. */
     private boolean delete(Version version) throws IOException {
         try {
-            target.call(version.request("DELETE").header(Call.IMPORT, "true"));
+            target.call(version.request("DELETE").header(Call.IMPORT, "true").header(Call.IMPORT_SOURCE, source.address()));
             return true;
         } catch (RejectedException e) {
             if (e.isTransient()) throw e;

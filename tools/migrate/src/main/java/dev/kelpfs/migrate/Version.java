@@ -25,11 +25,13 @@ record Version(String bucket, String key, String id, boolean isMarker, Instant m
      * Returns the headers that make Kelp keep this version's identity.
      *
      * @param order the position in the object's history, which differs from the time if versions share theirs
+     * @param source the {@link Endpoint#address} of the store that has this version
      */
-    Map<String, String> importHeaders(Instant order) {
+    Map<String, String> importHeaders(Instant order, String source) {
         return Map.of(
                 Call.IMPORT,
                 "true",
+Call.IMPORT_SOURCE, source,
                 Call.IMPORT + "-version-id",
                 id,
                 Call.IMPORT + "-time",

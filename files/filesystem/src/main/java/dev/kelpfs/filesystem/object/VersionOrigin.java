@@ -15,26 +15,27 @@ import java.util.Optional;
  * @param modified the modification time, from which lifecycle rules count
  * @param orderNanos the position among the object's versions, in nanoseconds since the epoch
  * @param etag the unquoted ETag; empty to keep the computed one
+ * @param source identifies the other store; may be empty
  */
-public record VersionOrigin(String id, Instant modified, long orderNanos, Optional<String> etag) {
+public record VersionOrigin(String id, Instant modified, long orderNanos, Optional<String> etag, String source) {
     private static final String IMPORTED = "Kelp-Imported";
 
-    /** Returns whether a version was imported, and has not been rewritten or renamed since. */
-    public static boolean isImported(StoredObject version) {
-        return stamp(version.key(), version.modified())
+    /** Returns whether a version was imported from a source, and has not been rewritten or renamed since. */
+    public static boolean isImported(StoredObject version, String source) {
+        return stamp(version.key(), version.modified(), source)
                 .equals(version.entry().getExtendedOrDefault(IMPORTED, ByteString.EMPTY));
     }
 
     /** Other writers may copy the attribute to a new entry, so its value is tied to this one. */
-    private static ByteString stamp(String key, Instant modified) {
-        return ByteString.copyFromUtf8(modified + " " + Integer.toHexString(key.hashCode()));
+    private static ByteString stamp(String key, Instant modified, String source) {
+        return ByteString.copyFromUtf8(modified + " " + Integer.toHexString(key.hashCode()) + " " + source);
     }
 
     /** Returns the entry with these times and this ETag, but without a version ID. */
     Entry applyTo(String key, Entry object) {
         Entry.Builder version = object.toBuilder()
                 .clearName()
-                .putExtended(IMPORTED, stamp(key, modified))
+                .putExtended(IMPORTED, stamp(key, modified, source))
                 .putExtended(WriteAttributes.TIME, ByteString.copyFromUtf8(Long.toString(orderNanos)));
         version.getAttributesBuilder()
                 .clearMtimeNs()

@@ -24,6 +24,7 @@ public final class ImportHeaders {
     private static final String TIME = IMPORT + "-time";
     private static final String ORDER = IMPORT + "-order";
     private static final String ETAG = IMPORT + "-etag";
+    private static final String SOURCE = IMPORT + "-source";
     private static final Duration MAX_CLOCK_SKEW = Duration.ofDays(1);
     private static final Set<S3Operation> OPERATIONS = Set.of(
             S3Operation.LIST_BUCKETS,
@@ -72,7 +73,12 @@ public final class ImportHeaders {
             throw S3Error.INVALID_ARGUMENT.failure(ETAG + " must be an ETag without quotes, got " + etag);
         long order = Duration.between(Instant.EPOCH, time(call, ORDER, now)).toNanos();
         return Optional.of(new VersionOrigin(
-                id, time(call, TIME, now), order, Optional.of(etag).filter(text -> !text.isEmpty())));
+                id, time(call, TIME, now), order, Optional.of(etag).filter(text -> !text.isEmpty()), source(call)));
+    }
+
+    /** Returns the name of the store that a request imports from, which may be empty. */
+    static String source(S3Call call) {
+        return call.header(SOURCE);
     }
 
     private static Instant time(S3Call call, String header, Instant now) {

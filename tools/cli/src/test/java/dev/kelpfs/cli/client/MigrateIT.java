@@ -330,6 +330,22 @@ class MigrateIT {
     }
 
     @Test
+    void keepsWhatWasImportedFromAnotherStore() {
+        source.createBucket(create -> create.bucket("merged"));
+        target.createBucket(create -> create.bucket("merged"));
+        target.putObject(
+                put -> put.bucket("merged").key("theirs")
+                        .overrideConfiguration(request -> request.putHeader("x-amz-kelp-import", "true")
+                                .putHeader("x-amz-kelp-import-source", "other.example:9000")
+                                .putHeader("x-amz-kelp-import-version-id", "null")
+                                .putHeader("x-amz-kelp-import-time", "2020-01-01T00:00:00Z")
+                                .putHeader("x-amz-kelp-import-order", "2020-01-01T00:00:00Z")),
+                RequestBody.fromString("kept"));
+        assertThat(migrate(ExitCode.OK, "-bucket=merged", "-delete")).contains("only in Kelp 1");
+        assertThat(get(target, "merged", "theirs")).isEqualTo("kept");
+    }
+
+    @Test
     void keepsHistoriesInOrder() {
         String bucket = "history";
         source.createBucket(create -> create.bucket(bucket));
