@@ -86,7 +86,9 @@ final class SavedSnapshots {
 
     private void write(RetentionState state, RecoveryClient recovery, FilerClient filer, SavedMetadata live)
             throws IOException {
-        OutputFile.write(file, true, plain -> {
+        // If the entries have not changed, the previous backup has a file of the same name.
+        Path staged = file.resolveSibling(file.getFileName() + ".new");
+        OutputFile.write(staged, true, plain -> {
             try (OutputStream out = new GZIPOutputStream(new BufferedOutputStream(plain))) {
                 state.writeDelimitedTo(out);
                 // Newest first, because the filer assumes that a path that a snapshot preserves is in all older ones.
@@ -96,9 +98,10 @@ final class SavedSnapshots {
                     live.readStaged(record -> writeLink(record, state, filer, out), _ -> false);
             }
         });
-        try (DiskFile written = disk.open(file, Open.READ_WRITE)) {
+        try (DiskFile written = disk.open(staged, Open.READ_WRITE)) {
             written.sync();
         }
+        disk.rename(staged, file);
         disk.syncDirectory(directory);
     }
 
