@@ -64,6 +64,9 @@ public final class BlockedWrites implements SpaceReclaimer, AutoCloseable {
     /** How long a new volume is left to the write that it was created for. */
     private static final Duration UNUSED_GRACE = Duration.ofSeconds(5);
 
+    /** How long an empty volume may stay listed after its deletion was requested, before it counts as refused. */
+    private static final Duration PRUNE_TIMEOUT = Duration.ofSeconds(10);
+
     private static final int MAX_PLACEMENTS = 256;
 
     /**
@@ -200,6 +203,9 @@ public final class BlockedWrites implements SpaceReclaimer, AutoCloseable {
 
         private long unusedNanos;
 
+        /** When the deletion of each volume that is listed as empty was first requested. */
+        private final Map<VolumeId, Long> prunedNanos = new HashMap<>();
+
         /** Each vacuumed volume with its revision before, because a stale list shows its garbage again. */
         private final Set<List<Integer>> vacuumed = new HashSet<>();
 
@@ -284,6 +290,7 @@ public final class BlockedWrites implements SpaceReclaimer, AutoCloseable {
                 liveChunks.merge(
                         new VolumeId(volume.getId()), volume.getFileCount() - volume.getDeleteCount(), Math::max);
             }
+            liveChunks.keySet().removeIf(this::isRefused);
             if (liveChunks.isEmpty()) return false;
             if (evictedVolume.filter(liveChunks::containsKey).isEmpty()) {
                 evictedVolume = liveChunks.entrySet().stream()
@@ -294,7 +301,9 @@ public final class BlockedWrites implements SpaceReclaimer, AutoCloseable {
                 if (evictedVolume.isEmpty()) return false;
                 progressNanos = ticker.nanos();
             }
-            deleteIfEmpty(evictedVolume.get());
+            VolumeId volume = evictedVolume.get();
+            deleteIfEmpty(volume);
+            if (liveChunks.getOrDefault(volume, 0L) <= 0) prunedNanos.putIfAbsent(volume, ticker.nanos());
             return true;
         }
 
@@ -306,6 +315,7 @@ public final class BlockedWrites implements SpaceReclaimer, AutoCloseable {
             List<VolumeId> unused = SpaceShortage.slotHolders(placement, list).stream()
                     .filter(SpaceShortage::isUnused)
                     .map(volume -> new VolumeId(volume.getId()))
+                    .filter(volume -> !isRefused(volume))
                     .toList();
             if (unused.isEmpty()) return false;
             if (unusedVolume.filter(unused::contains).isEmpty()) {
@@ -313,8 +323,17 @@ public final class BlockedWrites implements SpaceReclaimer, AutoCloseable {
                 unusedNanos = ticker.nanos();
                 progressNanos = unusedNanos;
             }
-            if (ticker.since(unusedNanos).compareTo(UNUSED_GRACE) >= 0) deleteIfEmpty(unusedVolume.orElseThrow());
+            if (ticker.since(unusedNanos).compareTo(UNUSED_GRACE) >= 0) {
+                deleteIfEmpty(unusedVolume.orElseThrow());
+                prunedNanos.putIfAbsent(unusedVolume.orElseThrow(), ticker.nanos());
+            }
             return true;
+        }
+
+        /** Returns whether the master keeps a listed volume although it looks empty, as it does one with a defect. */
+        private boolean isRefused(VolumeId volume) {
+            Long nanos = prunedNanos.get(volume);
+            return nanos != null && ticker.since(nanos).compareTo(PRUNE_TIMEOUT) >= 0;
         }
 
         /** The list may be stale, so the volume servers decide whether the volume is empty. */

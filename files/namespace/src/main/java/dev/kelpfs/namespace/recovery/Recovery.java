@@ -217,6 +217,8 @@ public final class Recovery {
         List<VolumeId> emptied = new ArrayList<>();
         HeldJournal.read(metadata.store(), Journal.HELD, 0, (number, held) -> {
             if (!policy.pins(held).isEmpty() || policy.isLeased(number)) return true;
+            // Such a record lists chunks that are still in use, until the sweeper has rewritten it.
+            if (held.getKeptCount() > 0) return true;
             for (FileId chunk : RestorePlan.ids(data.expand(held.getChunksList()))) {
                 Long left = remaining.computeIfPresent(chunk.volume(), (_, count) -> count - 1);
                 if (left != null && left == 0) emptied.add(chunk.volume());
