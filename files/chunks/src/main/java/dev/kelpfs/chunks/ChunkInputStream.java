@@ -5,6 +5,7 @@ import dev.kelpfs.core.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -25,6 +26,9 @@ final class ChunkInputStream extends BulkInputStream {
     private static final int MAX_PREFETCHED = 8;
 
     private static final long MAX_PREFETCHED_BYTES = 8 << 20;
+
+    /** Slow clients keep their decrypted chunks for as long as they like. */
+    private static final Duration MAX_MEMORY_WAIT = Duration.ofMinutes(1);
 
     private final ChunkContents contents;
     private final ChunkMemory memory;
@@ -118,7 +122,7 @@ final class ChunkInputStream extends BulkInputStream {
         next = null;
         if (extent == null) return null;
         // No chunk is open, so waiting for memory cannot deadlock.
-        ChunkMemory.Reservation reservation = memory.acquireRead(ChunkContents.memoryFor(extent.chunk()));
+        ChunkMemory.Reservation reservation = memory.acquireRead(ChunkContents.memoryFor(extent.chunk()), MAX_MEMORY_WAIT);
         // Open this chunk before prefetching: a server may limit in-flight reads, and prefetched chunks could hold the
         // entire quota while this read waits for it.
         in = open(extent, reservation);

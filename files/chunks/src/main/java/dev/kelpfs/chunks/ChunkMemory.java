@@ -2,6 +2,7 @@ package dev.kelpfs.chunks;
 
 import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.Ticker;
+import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
@@ -134,9 +135,16 @@ public final class ChunkMemory {
         }
     }
 
-    /** Reserves memory for a download, blocking until it is available. A request above the limit gets all of it. */
-    Reservation acquireRead(long bytes) throws InterruptedIOException {
-        return reads.acquire(reads.unitsOf(bytes));
+    /**
+     * Reserves memory for a download, blocking until it is available. A request above the limit gets all of it.
+     *
+     * @throws IOException if the wait times out, or an earlier one has and nothing has been released since
+     */
+    Reservation acquireRead(long bytes, Duration maxWait) throws IOException {
+        Reservation reservation = emptyReadReservation();
+        if (!reservation.tryGrow(bytes, maxWait))
+            throw new IOException("timed out waiting for memory to decrypt a chunk, because other downloads hold it");
+        return reservation;
     }
 
     /** Returns an empty reservation for a download. */

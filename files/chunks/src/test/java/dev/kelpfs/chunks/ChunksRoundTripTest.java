@@ -254,6 +254,20 @@ class ChunksRoundTripTest {
     }
 
     @Test
+    void encryptedReadFailsWhileOthersKeepAllMemory() throws IOException {
+        byte[] content = new Seed(9).bytes(100);
+        List<FileChunk> encrypted = write(content, 0, format("", true)).chunks();
+        List<FileChunk> plain = write(content, 0, format("", false)).chunks();
+        try (ChunkMemory.Reservation held = memory.emptyReadReservation()) {
+ assertThat(held.tryGrow(1 << 20)).isTrue();
+            assertThatThrownBy(() -> memory.acquireRead(1, Duration.ofMillis(1))).hasMessageContaining("timed out");
+            assertThatThrownBy(() -> read(encrypted, 0, 100)).hasMessageContaining("timed out");
+            assertThat(read(plain, 0, 100)).isEqualTo(content);
+        }
+        assertThat(read(encrypted, 0, 100)).isEqualTo(content);
+    }
+
+    @Test
     void wrongLengthHintLosesNoData() throws IOException {
         byte[] content = new Seed(7).bytes(3 * CHUNK);
         for (long hint : new long[] {0, 1, CHUNK, content.length - 1, content.length + 1}) {
