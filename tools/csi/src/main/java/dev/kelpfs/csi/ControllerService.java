@@ -39,8 +39,11 @@ import org.slf4j.LoggerFactory;
 final class ControllerService extends ControllerGrpc.ControllerImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerService.class);
 
-    /** Marks a directory that the driver created and may delete. The value is the id of the snapshot that it came from, or "-". */
+    /** The id of the snapshot that a volume came from, or "-". */
     private static final String ORIGIN = "Kelp-Csi-Origin";
+
+    /** Marks a directory that the driver created and may delete. The value is its path, because a copy keeps attributes. */
+    private static final String CREATED_AT = "Kelp-Csi-Path";
 
     private static final int CREATE_DELETE_VOLUME = 1;
     private static final int CREATE_DELETE_SNAPSHOT = 5;
@@ -98,14 +101,14 @@ final class ControllerService extends ControllerGrpc.ControllerImplBase {
         CapacityRange range = request.getCapacityRange();
         Entry.Builder wanted = NewEntries.of(EntryMode.DIRECTORY | 0777, clock.instant())
                 .setQuota(size(range))
-                .putExtended(ORIGIN, origin);
+                .putExtended(ORIGIN, origin).putExtended(CREATED_AT, ByteString.copyFromUtf8(path.toString()));
         if (filer.find(path.toString()).isEmpty())
             filer.create(new EntryName(path.parent().toString(), path.name())
                     .creation(wanted.build())
                     .setOExcl(true)
                     .build());
         Entry volume = require(path);
-        if (!origin.equals(volume.getExtendedOrDefault(ORIGIN, ByteString.EMPTY)) || !fits(volume.getQuota(), range))
+        if (!isOwned(path, volume) || !origin.equals(volume.getExtendedOrDefault(ORIGIN, ByteString.EMPTY)) || !fits(volume.getQuota(), range))
             throw Calls.failure(Status.ALREADY_EXISTS, path + " exists with another size or source");
         var created = CreateVolumeResponse.Volume.newBuilder()
                 .setVolumeId(path.toString())
@@ -113,6 +116,10 @@ final class ControllerService extends ControllerGrpc.ControllerImplBase {
         if (snapshot.isEmpty()) return created;
         snapshots.restore(snapshot, path);
         return created.setContentSource(request.getVolumeContentSource());
+    }
+
+    private static boolean isOwned(EntryPath path, Entry volume) {
+        return Buckets.text(volume, CREATED_AT).equals(path.toString());
     }
 
     private static long size(CapacityRange range) throws StatusException {
@@ -139,7 +146,7 @@ final class ControllerService extends ControllerGrpc.ControllerImplBase {
             EntryPath path = VolumeSettings.directory(filer, request.getVolumeId());
             Optional<Entry> volume = filer.find(path.toString());
             if (volume.isEmpty()) return Empty.getDefaultInstance();
-            if (!volume.get().containsExtended(ORIGIN) || request.getVolumeId().contains(VolumeSettings.SHARED)) {
+            if (!isOwned(path, volume.get()) || request.getVolumeId().contains(VolumeSettings.SHARED)) {
                 LOG.info("keeping {}, which was not created for this volume", path);
                 return Empty.getDefaultInstance();
             }

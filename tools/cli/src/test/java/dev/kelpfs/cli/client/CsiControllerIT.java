@@ -148,6 +148,10 @@ class CsiControllerIT {
         delete(create(volume("sharing").putParameters("path", owned)));
         assertThat(filer.find("/buckets/static/file")).isPresent();
         assertThat(filer.find(owned + "/file")).isPresent();
+
+        filer.create(new EntryName("/buckets", "clone").creation(filer.find(owned).orElseThrow()).build());
+        delete("/buckets/clone");
+        assertThat(filer.find("/buckets/clone")).as("a copy with the attributes of a volume").isPresent();
     }
 
     @Test
@@ -199,5 +203,7 @@ class CsiControllerIT {
         var _ = controller.deleteSnapshot(snapshot);
         delete(source);
         assertThat(filer.find("/buckets/copy/file").map(Entry::getContent)).contains(CONTENT);
+        delete("/buckets/copy");
+        assertThat(filer.find("/buckets/copy")).isEmpty();
     }
 }
