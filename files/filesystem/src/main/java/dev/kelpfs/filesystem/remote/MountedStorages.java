@@ -24,14 +24,23 @@ final class MountedStorages implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MountedStorages.class);
 
     private final Namespace namespace;
-    private final EndpointPolicy endpoints;
+    private final Opener opener;
     private final Map<RemoteConf, RemoteStorage> open = new HashMap<>();
     private volatile RemoteMounts mounts = new RemoteMounts(RemoteStorageMapping.getDefaultInstance());
     private volatile Map<String, RemoteConf> definitions = Map.of();
 
+    /** Connects to a storage. */
+    interface Opener {
+        RemoteStorage open(RemoteConf definition) throws IOException;
+    }
+
     MountedStorages(Namespace namespace, EndpointPolicy endpoints) {
+        this(namespace, definition -> RemoteStorages.open(definition, endpoints));
+    }
+
+    MountedStorages(Namespace namespace, Opener opener) {
         this.namespace = namespace;
-        this.endpoints = endpoints;
+        this.opener = opener;
     }
 
     /** Loads the configuration now and after every change. */
@@ -92,7 +101,7 @@ final class MountedStorages implements AutoCloseable {
         RemoteStorage known = open.get(definition);
         if (known != null) return known;
         try {
-            RemoteStorage storage = RemoteStorages.open(definition, endpoints);
+            RemoteStorage storage = opener.open(definition);
             open.put(definition, storage);
             return storage;
         } catch (IOException e) {

@@ -20,11 +20,13 @@ import dev.kelpfs.remote.RemoteObject;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -157,7 +159,7 @@ final class RemoteListings implements DirectoryLoader {
                                 if (isFirst) putFile(directory, name, location, object);
                                 else refreshFile(directory, name, location, object);
                             },
-                            common -> putDirectory(directory, common.substring(prefix.length(), common.length() - 1)));
+                            common -> putDirectory(directory, common.substring(prefix.length(), common.length() - 1), isFirst));
         } catch (IOException e) {
             // Otherwise every request would wait for the unreachable storage.
             if (!isFirst) stamp(directory);
@@ -167,7 +169,7 @@ final class RemoteListings implements DirectoryLoader {
     }
 
     private void putFile(EntryPath directory, String name, Location location, RemoteObject object) throws IOException {
-        put(directory, name, current -> {
+        put(directory, name, true, current -> {
             Action action = MetadataRule.decide(object, current);
             return action == Action.CREATE || action == Action.UPDATE
                     ? MetadataRule.file(location, object)
@@ -199,7 +201,7 @@ final class RemoteListings implements DirectoryLoader {
                         : current.get());
     }
 
-    private void putDirectory(EntryPath directory, String name) throws IOException {
+    private void putDirectory(EntryPath directory, String name, boolean isFirst) throws IOException {
         Entry created = Entry.newBuilder()
                 .setIsDirectory(true)
                 .setAttributes(FuseAttributes.newBuilder()
@@ -207,11 +209,30 @@ final class RemoteListings implements DirectoryLoader {
                         .setMtime(now())
                         .setCrtime(now()))
                 .build();
-        put(directory, name, current -> current.orElse(ListingStamp.pending(created)));
+        put(directory, name, isFirst, current -> current.orElse(ListingStamp.pending(created)));
     }
 
-    private void put(EntryPath directory, String name, EntryEdit edit) throws IOException {
-        if (isUsable(directory, name)) edit(directory.child(name), edit);
+    private void put(EntryPath directory, String name, boolean isFirst, EntryEdit edit) throws IOException {
+        if (!isUsable(directory, name)) return;
+        try {
+            edit(directory.child(name), current -> {
+                if (isFirst && !isStillPending(directory)) throw new CancellationException();
+                return edit.apply(current);
+            });
+        } catch (CancellationException e) {
+            // Another filer has completed the first listing, so a missing entry may have been deleted since.
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    /** Called in the transaction that writes an entry, so that the answer still holds when it commits. */
+    private boolean isStillPending(EntryPath directory) {
+        try {
+            return namespace.find(directory).filter(ListingStamp::isPending).isPresent();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static boolean isUsable(EntryPath directory, String name) {

@@ -53,6 +53,7 @@ final class FlakyStorage implements AutoCloseable {
     private final Map<String, Stored> outdated = new ConcurrentHashMap<>();
     private final Map<String, Integer> requests = new ConcurrentHashMap<>();
     private final Set<String> forbidden = ConcurrentHashMap.newKeySet();
+    private final Set<String> unlisted = ConcurrentHashMap.newKeySet();
     private final AtomicInteger reads = new AtomicInteger();
     private final CountDownLatch resumed = new CountDownLatch(1);
     private volatile boolean faultsDisabled;
@@ -84,6 +85,11 @@ final class FlakyStorage implements AutoCloseable {
     /** Makes listings describe an existing object by earlier content, as a listing that began before a write does. */
     void listAs(String key, byte[] content) {
         outdated.put(key, new Stored(content, Instant.EPOCH.plusSeconds(1)));
+    }
+
+    /** Leaves an object out of listings, as a listing that began before its creation does. */
+    void unlist(String key) {
+        unlisted.add(key);
     }
 
     /** Deletes an object directly, without a request. */
@@ -139,7 +145,7 @@ final class FlakyStorage implements AutoCloseable {
                         String.valueOf(exchange.getRequestURI().getQuery()).contains("delimiter=/");
                 Set<String> common = new TreeSet<>();
                 objects.forEach((key, current) -> {
-                    if (!key.startsWith(start)) return;
+                    if (!key.startsWith(start) || unlisted.contains(key)) return;
                     Stored object = outdated.getOrDefault(key, current);
                     int slash = hasDelimiter ? key.indexOf('/', start.length()) : -1;
                     if (slash >= 0) common.add(key.substring(0, slash + 1));

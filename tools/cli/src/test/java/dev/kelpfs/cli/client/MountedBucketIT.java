@@ -157,7 +157,7 @@ class MountedBucketIT {
     private static void assertRefreshesListings(InProcessCluster cluster, FilerClient filer, FlakyStorage storage)
             throws Exception {
         storage.store("fresh/edited", bytes("remote"), Instant.now().minus(TIME_OFFSET));
-        for (String name : "overtaken versioned marked".split(" ")) storage.store("fresh/" + name, bytes(name));
+        for (String name : "overtaken late versioned marked".split(" ")) storage.store("fresh/" + name, bytes(name));
         runOk(cluster, "remote.mount -dir=/fresh -remote=c/b/fresh -listingCacheTTL=1");
         storage.listAs("fresh/overtaken", bytes("old"));
         // What write-back leaves after a new version and a delete marker. The null versions then exist only here.
@@ -177,7 +177,12 @@ class MountedBucketIT {
         assertThat(filer.find("/fresh/overtaken").orElseThrow().getRemoteEntry().getRemoteSize())
                 .as("an outdated listing is ignored")
                 .isEqualTo("overtaken".length());
+        storage.unlist("fresh/late");
         runOk(cluster, "remote.meta.sync -dir=/fresh -delete");
+        assertThat(filer.find("/fresh/overtaken").orElseThrow().getRemoteEntry().getRemoteSize())
+                .as("the command ignores an outdated listing too")
+                .isEqualTo("overtaken".length());
+        assertThat(filer.find("/fresh/late")).as("an object that the listing missed").isPresent();
         assertThat(filer.find("/fresh/versioned").orElseThrow().getRemoteEntry().getRemoteSize())
                 .as("the null version is not replaced by the latest")
                 .isEqualTo("versioned".length());

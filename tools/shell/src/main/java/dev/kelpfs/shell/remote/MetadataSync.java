@@ -121,14 +121,27 @@ final class MetadataSync {
         }
     }
 
-    /** Decides again while the path is locked, because a client may have written the file since it was listed. */
+    /**
+     * Checks the object again, and decides again while the path is locked, because the file may have been written and
+     * even written back since it was listed.
+     */
     private Action update(EntryPath path, RemoteObject object) throws IOException {
+        Optional<String> known = etag(filer.find(path.toString()));
+        boolean isCurrent = storage.find(location.bucket(), object.key())
+                .filter(now -> now.etag().equals(object.etag()))
+                .isPresent();
+        if (!isCurrent) return Action.KEEP;
         return files.change(List.of(path), entries -> {
+            if (!etag(entries.find(path)).equals(known)) return Action.KEEP;
             Action action = MetadataRule.decide(object, entries.find(path));
             if (action == Action.CREATE || action == Action.UPDATE)
                 entries.put(path, MetadataRule.file(location, object));
             return action;
         });
+    }
+
+    private static Optional<String> etag(Optional<Entry> file) {
+        return file.map(entry -> entry.getRemoteEntry().getRemoteETag());
     }
 
     private void deleteStale(String parentPath) throws IOException {
@@ -140,13 +153,17 @@ final class MetadataSync {
             } else if (!seen.contains(path)
                     && !children.containsKey(child.getKey() + VERSIONS)
                     && MetadataRule.isUnchanged(child.getValue())) {
-                count(delete(EntryPath.parseStored(path)));
+                count(delete(EntryPath.parseStored(path), child.getValue()));
             }
         }
     }
 
-    private Action delete(EntryPath path) throws IOException {
+    /** Looks for the object again, because it may have been written back after the listing passed its key. */
+    private Action delete(EntryPath path, Entry listed) throws IOException {
+        String key = location.key() + path.toString().substring(directory.length() + 1);
+        if (storage.find(location.bucket(), key).isPresent()) return Action.KEEP;
         return files.change(List.of(path), entries -> {
+            if (!etag(entries.find(path)).equals(etag(Optional.of(listed)))) return Action.KEEP;
             if (!entries.find(path).map(MetadataRule::isUnchanged).orElse(true)) return Action.KEEP;
             entries.delete(path);
             return Action.DELETE;
