@@ -122,7 +122,8 @@ final class ChunkInputStream extends BulkInputStream {
         next = null;
         if (extent == null) return null;
         // No chunk is open, so waiting for memory cannot deadlock.
-        ChunkMemory.Reservation reservation = memory.acquireRead(ChunkContents.memoryFor(extent.chunk()), MAX_MEMORY_WAIT);
+        ChunkMemory.Reservation reservation =
+                memory.acquireRead(ChunkContents.memoryFor(extent.chunk()), MAX_MEMORY_WAIT);
         // Open this chunk before prefetching: a server may limit in-flight reads, and prefetched chunks could hold the
         // entire quota while this read waits for it.
         in = open(extent, reservation);

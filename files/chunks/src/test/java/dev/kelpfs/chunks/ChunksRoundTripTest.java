@@ -259,8 +259,9 @@ class ChunksRoundTripTest {
         List<FileChunk> encrypted = write(content, 0, format("", true)).chunks();
         List<FileChunk> plain = write(content, 0, format("", false)).chunks();
         try (ChunkMemory.Reservation held = memory.emptyReadReservation()) {
- assertThat(held.tryGrow(1 << 20)).isTrue();
-            assertThatThrownBy(() -> memory.acquireRead(1, Duration.ofMillis(1))).hasMessageContaining("timed out");
+            assertThat(held.tryGrow(1 << 20)).isTrue();
+            assertThatThrownBy(() -> memory.acquireRead(1, Duration.ofMillis(1)))
+                    .hasMessageContaining("timed out");
             assertThatThrownBy(() -> read(encrypted, 0, 100)).hasMessageContaining("timed out");
             assertThat(read(plain, 0, 100)).isEqualTo(content);
         }

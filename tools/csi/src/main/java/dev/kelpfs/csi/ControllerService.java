@@ -101,14 +101,17 @@ final class ControllerService extends ControllerGrpc.ControllerImplBase {
         CapacityRange range = request.getCapacityRange();
         Entry.Builder wanted = NewEntries.of(EntryMode.DIRECTORY | 0777, clock.instant())
                 .setQuota(size(range))
-                .putExtended(ORIGIN, origin).putExtended(CREATED_AT, ByteString.copyFromUtf8(path.toString()));
+                .putExtended(ORIGIN, origin)
+                .putExtended(CREATED_AT, ByteString.copyFromUtf8(path.toString()));
         if (filer.find(path.toString()).isEmpty())
             filer.create(new EntryName(path.parent().toString(), path.name())
                     .creation(wanted.build())
                     .setOExcl(true)
                     .build());
         Entry volume = require(path);
-        if (!isOwned(path, volume) || !origin.equals(volume.getExtendedOrDefault(ORIGIN, ByteString.EMPTY)) || !fits(volume.getQuota(), range))
+        if (!isOwned(path, volume)
+                || !origin.equals(volume.getExtendedOrDefault(ORIGIN, ByteString.EMPTY))
+                || !fits(volume.getQuota(), range))
             throw Calls.failure(Status.ALREADY_EXISTS, path + " exists with another size or source");
         var created = CreateVolumeResponse.Volume.newBuilder()
                 .setVolumeId(path.toString())

@@ -25,6 +25,7 @@ record Call(
         Optional<byte[]> document) {
     /** The header that marks a request as an import. Source: docs/protocol/s3.md, Imported versions. */
     static final String IMPORT = "x-amz-kelp-import";
+
     static final String IMPORT_SOURCE = IMPORT + "-source";
 
     /**

@@ -177,7 +177,8 @@ final class ObjectMigration {
     /** Deletes a version, unless it was written to Kelp directly or imported from another source. */
     private boolean delete(Version version) throws IOException {
         try {
-            target.call(version.request("DELETE").header(Call.IMPORT, "true").header(Call.IMPORT_SOURCE, source.address()));
+            target.call(
+                    version.request("DELETE").header(Call.IMPORT, "true").header(Call.IMPORT_SOURCE, source.address()));
             return true;
         } catch (RejectedException e) {
             if (e.isTransient()) throw e;

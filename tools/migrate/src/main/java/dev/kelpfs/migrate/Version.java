@@ -31,7 +31,8 @@ record Version(String bucket, String key, String id, boolean isMarker, Instant m
         return Map.of(
                 Call.IMPORT,
                 "true",
-Call.IMPORT_SOURCE, source,
+                Call.IMPORT_SOURCE,
+                source,
                 Call.IMPORT + "-version-id",
                 id,
                 Call.IMPORT + "-time",

@@ -159,7 +159,8 @@ final class RemoteListings implements DirectoryLoader {
                                 if (isFirst) putFile(directory, name, location, object);
                                 else refreshFile(directory, name, location, object);
                             },
-                            common -> putDirectory(directory, common.substring(prefix.length(), common.length() - 1), isFirst));
+                            common -> putDirectory(
+                                    directory, common.substring(prefix.length(), common.length() - 1), isFirst));
         } catch (IOException e) {
             // Otherwise every request would wait for the unreachable storage.
             if (!isFirst) stamp(directory);

@@ -36,12 +36,32 @@ class RemoteListingsTest {
     void overtakenListingDoesNotBringBackDeletedEntries() throws Exception {
         MemoryStore store = new MemoryStore();
         ChangeLog log = ChangeLog.open(store, InstantSource.system(), new Random(1));
-        try (Namespace namespace = Namespace.open(store, log, InstantSource.system(), new BucketPaths(EntryPath.parse("/buckets")), () -> PathRules.NONE)) {
-            configure(namespace, "far.conf", RemoteConf.newBuilder().setName("far").build());
-            configure(namespace, RemoteMounts.MAPPING, RemoteStorageMapping.newBuilder()
-                    .putMappings(MOUNT.toString(), RemoteStorageLocation.newBuilder().setName("far").setBucket("b").build())
-                    .build());
-            namespace.create(MOUNT, ListingStamp.pending(NewEntries.of(EntryMode.DIRECTORY | 0755, Instant.EPOCH).build()), WriteOptions.DEFAULT);
+        try (Namespace namespace = Namespace.open(
+                store,
+                log,
+                InstantSource.system(),
+                new BucketPaths(EntryPath.parse("/buckets")),
+                () -> PathRules.NONE)) {
+            configure(
+                    namespace,
+                    "far.conf",
+                    RemoteConf.newBuilder().setName("far").build());
+            configure(
+                    namespace,
+                    RemoteMounts.MAPPING,
+                    RemoteStorageMapping.newBuilder()
+                            .putMappings(
+                                    MOUNT.toString(),
+                                    RemoteStorageLocation.newBuilder()
+                                            .setName("far")
+                                            .setBucket("b")
+                                            .build())
+                            .build());
+            namespace.create(
+                    MOUNT,
+                    ListingStamp.pending(NewEntries.of(EntryMode.DIRECTORY | 0755, Instant.EPOCH)
+                            .build()),
+                    WriteOptions.DEFAULT);
 
             RemoteListings fast = listings(namespace, log, () -> {});
             RemoteListings slow = listings(namespace, log, () -> {
@@ -59,7 +79,10 @@ class RemoteListingsTest {
     }
 
     private static void configure(Namespace namespace, String name, Message content) throws Exception {
-        namespace.create(EntryPath.parse(RemoteMounts.DIRECTORY).child(name), NewEntries.inline(content.toByteString(), 0600, Instant.EPOCH).build(), WriteOptions.DEFAULT);
+        namespace.create(
+                EntryPath.parse(RemoteMounts.DIRECTORY).child(name),
+                NewEntries.inline(content.toByteString(), 0600, Instant.EPOCH).build(),
+                WriteOptions.DEFAULT);
     }
 
     /** Returns the listings of one filer, whose storage can only list a file and a directory. */

@@ -251,7 +251,10 @@ class RecoveryTest {
     @Test
     void volumeWithChunksThatOutliveTheirManifestIsNotEvicted() throws Exception {
         Entry plain = fixture.file("ab");
-        namespace.create(DATA.child("one"), RecoveryFixture.file(List.of(fixture.data.manifest(plain.getChunksList()))), WriteOptions.DEFAULT);
+        namespace.create(
+                DATA.child("one"),
+                RecoveryFixture.file(List.of(fixture.data.manifest(plain.getChunksList()))),
+                WriteOptions.DEFAULT);
         namespace.create(DATA.child("one"), plain, WriteOptions.DEFAULT);
         assertThat(recovery.evictVolume(Map.of(FakeData.VOLUME, 3L))).isEmpty();
 

@@ -49,8 +49,10 @@ public final class DeleteHandler {
                 call.header("x-amz-if-match-last-modified-time"),
                 current);
         if (ImportHeaders.isImport(call)
-                && !current.map(version -> VersionOrigin.isImported(version, ImportHeaders.source(call))).orElse(true))
-            throw S3Error.PRECONDITION_FAILED.failure("an import deletes only versions that were imported from its source");
+                && !current.map(version -> VersionOrigin.isImported(version, ImportHeaders.source(call)))
+                        .orElse(true))
+            throw S3Error.PRECONDITION_FAILED.failure(
+                    "an import deletes only versions that were imported from its source");
     }
 
     private Result importMarker(S3Call call) throws IOException {

@@ -149,9 +149,13 @@ class CsiControllerIT {
         assertThat(filer.find("/buckets/static/file")).isPresent();
         assertThat(filer.find(owned + "/file")).isPresent();
 
-        filer.create(new EntryName("/buckets", "clone").creation(filer.find(owned).orElseThrow()).build());
+        filer.create(new EntryName("/buckets", "clone")
+                .creation(filer.find(owned).orElseThrow())
+                .build());
         delete("/buckets/clone");
-        assertThat(filer.find("/buckets/clone")).as("a copy with the attributes of a volume").isPresent();
+        assertThat(filer.find("/buckets/clone"))
+                .as("a copy with the attributes of a volume")
+                .isPresent();
     }
 
     @Test

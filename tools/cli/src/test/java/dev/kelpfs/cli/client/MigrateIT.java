@@ -334,7 +334,8 @@ class MigrateIT {
         source.createBucket(create -> create.bucket("merged"));
         target.createBucket(create -> create.bucket("merged"));
         target.putObject(
-                put -> put.bucket("merged").key("theirs")
+                put -> put.bucket("merged")
+                        .key("theirs")
                         .overrideConfiguration(request -> request.putHeader("x-amz-kelp-import", "true")
                                 .putHeader("x-amz-kelp-import-source", "other.example:9000")
                                 .putHeader("x-amz-kelp-import-version-id", "null")

@@ -182,7 +182,9 @@ class MountedBucketIT {
         assertThat(filer.find("/fresh/overtaken").orElseThrow().getRemoteEntry().getRemoteSize())
                 .as("the command ignores an outdated listing too")
                 .isEqualTo("overtaken".length());
-        assertThat(filer.find("/fresh/late")).as("an object that the listing missed").isPresent();
+        assertThat(filer.find("/fresh/late"))
+                .as("an object that the listing missed")
+                .isPresent();
         assertThat(filer.find("/fresh/versioned").orElseThrow().getRemoteEntry().getRemoteSize())
                 .as("the null version is not replaced by the latest")
                 .isEqualTo("versioned".length());
