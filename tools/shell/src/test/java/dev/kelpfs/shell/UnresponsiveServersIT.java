@@ -159,6 +159,7 @@ class UnresponsiveServersIT {
         return command.startsWith("fs.") && !MASTER_ONLY_COMMANDS.contains(command)
                 || command.startsWith("remote.")
                 || command.startsWith("s3.")
+                || command.startsWith("s3tables.")
                 || command.startsWith("console.")
                 || command.equals("volume.fsck");
     }
