@@ -57,6 +57,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RecoveryKillIT {
     private static final String EMBEDDED = "EMBEDDED";
     private static final int MAX_EMPTY_BYTES = 100;
+    private static final int MAX_RECORD_OVERHEAD_BYTES = 200;
     private static final String ROOT = "/data";
     private static final List<String> DIRECTORIES = List.of("/a", "/b", "/c");
     private static final List<String> FILES = DIRECTORIES.stream()
@@ -76,6 +77,10 @@ class RecoveryKillIT {
     private GatewayCluster cluster;
     private Node leader;
     private int step;
+
+    /** The bytes of uploads that a kill may have interrupted. No entry references them, so only volume.fsck finds them. */
+    private long orphanedBytes;
+
     private int requests;
 
     static List<String> stores() {
@@ -215,6 +220,7 @@ class RecoveryKillIT {
         Thread writer = Thread.startVirtualThread(new FutureTask<>(() -> put(url)));
         kill(cluster.nodes());
         writer.join();
+        orphanedBytes += content(step).length + MAX_RECORD_OVERHEAD_BYTES;
         write(file);
     }
 
@@ -283,7 +289,7 @@ class RecoveryKillIT {
                 try (Stream<Path> files = Files.list(node.machine().data())) {
                     for (Path file : files.filter(each -> each.toString().endsWith(".dat"))
                             .toList()) {
-                        if (Files.size(file) > MAX_EMPTY_BYTES)
+                        if (Files.size(file) > MAX_EMPTY_BYTES + orphanedBytes)
                             throw new IOException(file + " has " + Files.size(file) + " bytes");
                     }
                 }

@@ -42,6 +42,7 @@ class UnresponsiveClusterIT {
      * with its directory.
      */
     private static final Map<String, List<String>> TOOLS = Map.ofEntries(
+            entry("apply", List.of("-master=SILENT", "-wait=1s", "HERE/kelp.yaml")),
             entry("backup", List.of("-master=SILENT", "-volumeId=3", "-dir=/")),
             entry("benchmark", List.of("-master=SILENT", "-n=1", "-c=1")),
             entry("cluster.backup", List.of("-master=SILENT", "-dir=/", "-filer=SILENT")),
@@ -80,6 +81,8 @@ class UnresponsiveClusterIT {
             "webdav",
             "sftp",
             "mount",
+            "mount.keeper",
+            "csi",
             "fuse",
             "admin");
 
@@ -104,6 +107,7 @@ class UnresponsiveClusterIT {
 
     @BeforeEach
     void listen() throws IOException {
+        Files.writeString(directory.resolve("kelp.yaml"), "buckets: []\n");
         http = new ServerSocket(0, 1000, InetAddress.getLoopbackAddress());
         grpc = new ServerSocket(0, 1000, InetAddress.getLoopbackAddress());
     }
@@ -159,6 +163,7 @@ class UnresponsiveClusterIT {
     private Future<ExitCode> start(Map.Entry<String, List<String>> command) throws IOException {
         String store = "[leveldb2]\nenabled = true\n";
         String file = Files.writeString(directory.resolve("filer.toml"), store).toString();
+
         boolean needsStore = command.getKey().equals("filer.recover");
         if (needsStore) RocksDbStore.open(directory.resolve("filer")).close();
         FakeWorld world = needsStore ? new FakeWorld(RealDisk.create()) : new FakeWorld();

@@ -330,13 +330,13 @@ class SyncedBucketsIT {
     /** This also covers restarts: the process must not copy anything until it has checked whether it is paused. */
     @Test
     void pauseAppliesBeforeFirstChange() throws Exception {
-        a.sendOk("PUT", "/held", "");
-        a.sendOk("PUT", "/held/x", "kept");
+        a.sendOk("PUT", "/paused", "");
+        a.sendOk("PUT", "/paused/x", "kept");
         ByteString paused = new DesiredState(true, Instant.EPOCH).content();
         a.filer.create(CreateEntryRequest.newBuilder()
                 .setDirectory(ReportFiles.DIRECTORY.toString())
                 .setEntry(Entry.newBuilder()
-                        .setName(DesiredState.path(ReportFiles.name("b", "/buckets/held"))
+                        .setName(DesiredState.path(ReportFiles.name("b", "/buckets/paused"))
                                 .name())
                         .setContent(paused)
                         .setAttributes(FuseAttributes.newBuilder()
@@ -344,18 +344,18 @@ class SyncedBucketsIT {
                                 .setFileMode(0600)
                                 .setFileSize(paused.size())))
                 .build());
-        try (ClusterSync sync = follow("/buckets/held", false)) {
+        try (ClusterSync sync = follow("/buckets/paused", false)) {
             Await.until(
                     "the sync is paused with pending changes",
                     Await.MAX_TIMEOUT,
                     () -> sync.status().getFirst().isPaused()
                             && sync.status().getFirst().pending() > 0);
-            assertThat(b.filer.find("/buckets/held/x")).isEmpty();
+            assertThat(b.filer.find("/buckets/paused/x")).isEmpty();
             sync.followers().getFirst().setPaused(false);
             Await.until(
                     "it is copied, " + sync.status(),
                     Await.MAX_TIMEOUT,
-                    () -> b.filer.find("/buckets/held/x").isPresent());
+                    () -> b.filer.find("/buckets/paused/x").isPresent());
         }
     }
 
