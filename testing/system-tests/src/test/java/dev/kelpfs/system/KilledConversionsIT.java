@@ -235,10 +235,13 @@ class KilledConversionsIT {
         trap = Optional.empty();
         if (chosen.step > 0 && current.steps.get() >= chosen.step) {
             Optional<VolumeCluster.Server> victim = current.sprung.join().server;
-            tryToDelete(victim);
+            Optional<FileId> missed = tryToDelete(victim);
             if (victim.isPresent()) victim.get().start();
             else startMaster();
+            // A replica that was down applies the deletion only when the conversion resumes: docs/erasure-coding.md.
+            if (victim.isEmpty()) missed.ifPresent(deleted::add);
             assertAsStored("after the restart");
+            if (victim.isPresent()) missed.ifPresent(deleted::add);
             if (victim.isPresent()) {
                 // A leader waits ten minutes before it repeats a task that has failed; its successor does not.
                 cluster.masterProcess().kill();
@@ -310,7 +313,9 @@ class KilledConversionsIT {
     private boolean isEncoded(int rows) throws Exception {
         List<File> shards = files("ec[0-9]+");
         long maxBytes = (long) rows << 20;
-        return files("dat").isEmpty()
+        // The master replaces the encoded volume with new, empty ones.
+        String volume = "_" + live.keySet().iterator().next().volume() + ".dat";
+        return files("dat").stream().noneMatch(file -> file.getName().endsWith(volume))
                 && shards.size() == 3
                 && shards.stream().map(File::getName).distinct().count() == 3
                 && shards.stream().map(File::getParent).distinct().count() == 3
@@ -348,16 +353,17 @@ class KilledConversionsIT {
         });
     }
 
-    /** Deletes a file while the victim is down. If that fails, the file may or may not exist. */
-    private void tryToDelete(Optional<VolumeCluster.Server> victim) throws InterruptedException {
+    /** Deletes a file while the victim is down. Returns empty if that fails, so the file may or may not exist. */
+    private Optional<FileId> tryToDelete(Optional<VolumeCluster.Server> victim) throws InterruptedException {
         FileId id = live.keySet().iterator().next();
         live.remove(id);
         VolumeCluster.Server running = servers.get(victim.equals(Optional.of(servers.getFirst())) ? 1 : 0);
         try {
-            if (http.delete(running.address() + "/" + id).status() == 202) deleted.add(id);
+            if (http.delete(running.address() + "/" + id).status() == 202) return Optional.of(id);
         } catch (IOException e) {
             System.out.println("the deletion of " + id + " got no response: " + e);
         }
+        return Optional.empty();
     }
 
     /** A 404 is the response to a retry. */
