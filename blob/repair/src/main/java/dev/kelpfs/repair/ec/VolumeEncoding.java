@@ -68,6 +68,7 @@ public final class VolumeEncoding {
             // during encoding.
             Set<ServerAddress> holders = old.shards().keySet();
             check.requireAllInShards(id, calls.collection(), inSyncWithOne(holders), holders);
+            removeMovedShards(old);
             removeReplicas(holders);
             return;
         }
@@ -141,6 +142,21 @@ public final class VolumeEncoding {
                     calls.name(), replica, holders.iterator().next())) return List.of(replica);
         }
         return addresses();
+    }
+
+    /**
+     * Deletes the shard files that an interrupted move left on the server that generated them. They are not mounted, so
+     * the master does not see them as duplicates.
+     */
+    private void removeMovedShards(VolumeShards volume) throws StepFailedException {
+        for (ServerAddress replica : addresses()) {
+            int moved = 0;
+            for (ServerAddress holder : volume.shards().keySet()) {
+                if (!holder.equals(replica)) moved |= volume.on(holder) & calls.mounted(holder);
+            }
+            moved &= ~volume.on(replica);
+            if (moved != 0) calls.deleteShards(replica, moved);
+        }
     }
 
     /** Deletes the replicas on shard holders last, because these servers pass deletions on to the shards. */
