@@ -52,6 +52,7 @@ record ReadEffects(String name, String request, int status, String expected) {
     static final Map<String, String> ELSEWHERE = Map.ofEntries(
             Map.entry("readDeleted", "EffectIT, after a delete"),
             Map.entry("kelp-expect", "sent by filers; see the corruption matrix"),
+            Map.entry("master", "of the readiness check; see the kubernetes suite"),
             Map.entry("cm", "see the volume server's ManifestIT"),
             Map.entry("width", "see the volume server's ImageIT"),
             Map.entry("height", "ImageIT"),

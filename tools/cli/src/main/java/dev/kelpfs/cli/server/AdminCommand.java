@@ -13,6 +13,7 @@ import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerSettings;
 import java.net.URI;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -109,7 +110,7 @@ public final class AdminCommand {
                 List.of(console),
                 Optional.empty(),
                 "",
-                () -> StartMessage.consoleLogin(flags, link.get()),
+                () -> StartMessage.consoleLogin(flags, Objects.requireNonNull(link.get())),
                 () -> "",
                 setup.context().out());
     }
