@@ -8,6 +8,7 @@ import dev.kelpfs.s3.S3Config;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -141,7 +142,9 @@ public final class ServerCommand {
                 components,
                 s3,
                 settings.storageLocation(),
-                () -> s3Login.get() + StartMessage.consoleLogin(setup.flags(AdminCommand.PREFIX), link.get()),
+                () -> s3Login.get()
+                        + StartMessage.consoleLogin(
+                                setup.flags(AdminCommand.PREFIX), Objects.requireNonNull(link.get())),
                 setup.protection()::summary,
                 setup.context().out());
     }
