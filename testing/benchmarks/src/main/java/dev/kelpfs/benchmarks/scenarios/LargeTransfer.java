@@ -92,6 +92,7 @@ final class LargeTransfer implements AutoCloseable {
             head.reset(ISO_8859_1.decode(WINDOW.slice(0, Math.min(WINDOW.position(), MAX_HEAD_BYTES))));
         }
         if (!head.group(1).startsWith("2")) throw new IOException(target + " returned " + head.group(1));
+        if (head.group(1).equals("204")) return 0;
         Matcher length = CONTENT_LENGTH.matcher(head.group());
         if (!length.find()) throw new IOException(target + ": the response has no Content-Length");
 
