@@ -221,7 +221,7 @@ public final class BlockedWrites implements SpaceReclaimer, AutoCloseable {
             long neededNanos = startNanos;
             while (ticker.since(progressNanos).compareTo(STALL_TIMEOUT) < 0
                     && ticker.since(startNanos).compareTo(MAX_WAIT) < 0) {
-                // Once the writes have left, a step would evict for nobody, and its probe could take a freed slot.
+                // Once the writes have left, a step would evict needlessly, and its probe could take a freed slot.
                 if (waiters.get() == 0) {
                     if (ticker.since(neededNanos).compareTo(RETRY_INTERVAL) >= 0) return true;
                     ticker.sleep(POLL_INTERVAL);

@@ -128,7 +128,7 @@ class BlockedWritesIT {
                 Await.MAX_TIMEOUT,
                 () -> assign("/buckets/fourth/file").isEmpty());
 
-        // That write is abandoned, so the slot has gone to a volume that nobody uses.
+        // That write is abandoned, so the slot has gone to an unused volume.
         Await.until(
                 "the unused volume gives its slot to another bucket",
                 Await.MAX_TIMEOUT,
