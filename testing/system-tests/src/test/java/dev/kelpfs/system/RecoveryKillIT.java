@@ -34,6 +34,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -57,7 +59,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RecoveryKillIT {
     private static final String EMBEDDED = "EMBEDDED";
     private static final int MAX_EMPTY_BYTES = 100;
-    private static final int MAX_RECORD_OVERHEAD_BYTES = 200;
+    private static final int WRITERS = 4;
     private static final String ROOT = "/data";
     private static final List<String> DIRECTORIES = List.of("/a", "/b", "/c");
     private static final List<String> FILES = DIRECTORIES.stream()
@@ -77,9 +79,6 @@ class RecoveryKillIT {
     private GatewayCluster cluster;
     private Node leader;
     private int step;
-
-    /** The bytes of uploads that a kill may have interrupted. No entry references them, so only volume.fsck finds them. */
-    private long orphanedBytes;
 
     private int requests;
 
@@ -213,14 +212,27 @@ class RecoveryKillIT {
                         == 200);
     }
 
-    /** The outcome of the interrupted write is unknown, so it is repeated. */
+    /** The outcome of the interrupted writes is unknown, so they are repeated. */
     private void killDuringWrite() throws Exception {
         String file = any(FILES);
         String url = leader.filer() + ROOT + file;
-        Thread writer = Thread.startVirtualThread(new FutureTask<>(() -> put(url)));
-        kill(cluster.nodes());
-        writer.join();
-        orphanedBytes += content(step).length + MAX_RECORD_OVERHEAD_BYTES;
+        AtomicInteger written = new AtomicInteger();
+        AtomicBoolean isKilled = new AtomicBoolean();
+        List<Thread> writers = Stream.generate(() -> Thread.startVirtualThread(new FutureTask<>(() -> {
+                    while (!isKilled.get()) {
+                        if (put(url).status() == 201) written.incrementAndGet();
+                    }
+                    return null;
+                })))
+                .limit(WRITERS)
+                .toList();
+        try {
+            Await.until("the writers are running", Await.MAX_TIMEOUT, () -> written.get() >= WRITERS);
+            kill(cluster.nodes());
+        } finally {
+            isKilled.set(true);
+        }
+        for (Thread writer : writers) writer.join();
         write(file);
     }
 
@@ -289,7 +301,7 @@ class RecoveryKillIT {
                 try (Stream<Path> files = Files.list(node.machine().data())) {
                     for (Path file : files.filter(each -> each.toString().endsWith(".dat"))
                             .toList()) {
-                        if (Files.size(file) > MAX_EMPTY_BYTES + orphanedBytes)
+                        if (Files.size(file) > MAX_EMPTY_BYTES)
                             throw new IOException(file + " has " + Files.size(file) + " bytes");
                     }
                 }

@@ -145,8 +145,9 @@ public final class DataDeletions implements AutoCloseable {
                 }
                 if (deleteBatch()) continue;
                 if (!hasFailures) failedPasses = 0;
-                log.awaitAfter(
-                        before, hasFailures ? Duration.ofNanos(Math.max(0, retryAtNanos - ticker.nanos())) : idleWait);
+                long waitNanos = idleWait.toNanos();
+                if (hasFailures) waitNanos = Math.clamp(retryAtNanos - ticker.nanos(), 0, waitNanos);
+                log.awaitAfter(before, Duration.ofNanos(waitNanos));
                 // Linger to batch deletions into fewer requests, unless a client may be waiting to recreate a bucket.
                 if (hasFailures || log.droppedCollections().isEmpty()) ticker.sleep(LINGER);
             }

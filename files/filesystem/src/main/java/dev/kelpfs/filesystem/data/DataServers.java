@@ -4,12 +4,16 @@ import dev.kelpfs.chunks.ChunkManifests;
 import dev.kelpfs.client.DeleteOutcome;
 import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.core.FileId;
+import dev.kelpfs.core.ReplicaPlacement;
+import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.kelp.DataDeletion;
 import dev.kelpfs.wire.kelp.MastersGrpc;
 import dev.kelpfs.wire.kelp.PruneCollectionRequest;
 import dev.kelpfs.wire.master.CollectionDeleteRequest;
+import dev.kelpfs.wire.master.VolumeInformationMessage;
+import dev.kelpfs.wire.master.VolumeListRequest;
 import io.grpc.Status;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -165,13 +170,50 @@ final class DataServers {
         Collection<FileId> remote = local.isPresent() ? local.get().delete(ids) : ids;
         if (remote.isEmpty()) return remaining;
         try {
-            for (DeleteOutcome outcome : client.deleteAll(remote)) {
-                if (outcome instanceof DeleteOutcome.Failed(FileId id, String reason))
-                    remaining.put(id, "chunk " + id + ": " + reason);
+            List<FileId> missing = deleteRemotely(remote, remaining);
+            if (missing.isEmpty()) return remaining;
+            // An interrupted upload may have reached only a replica that is offline. The others then record no deletion
+            // for it to catch up on. The second pass includes a replica that has returned since the first.
+            Set<VolumeId> incomplete = underReplicatedVolumes();
+            for (FileId id : missing) {
+                if (incomplete.contains(id.volume())) remaining.put(id, "chunk " + id + ": a replica is offline");
             }
+            missing.removeIf(remaining::containsKey);
+            deleteRemotely(missing, remaining);
         } catch (IOException e) {
             remote.forEach(id -> remaining.put(id, String.valueOf(e.getMessage())));
         }
         return remaining;
+    }
+
+    /** Adds the failures to {@code remaining}, and returns the files that no server had. */
+    private List<FileId> deleteRemotely(Collection<FileId> ids, Map<FileId, String> remaining) throws IOException {
+        List<FileId> missing = new ArrayList<>();
+        for (DeleteOutcome outcome : client.deleteAll(ids)) {
+            if (outcome instanceof DeleteOutcome.Failed(FileId id, String reason))
+                remaining.put(id, "chunk " + id + ": " + reason);
+            else if (outcome instanceof DeleteOutcome.Missing) missing.add(outcome.id());
+        }
+        return missing;
+    }
+
+    private Set<VolumeId> underReplicatedVolumes() throws IOException {
+        return client
+                .callLeader("volume listing", master -> master.volumeList(VolumeListRequest.getDefaultInstance()))
+                .getTopologyInfo()
+                .getDataCenterInfosList()
+                .stream()
+                .flatMap(center -> center.getRackInfosList().stream())
+                .flatMap(rack -> rack.getDataNodeInfosList().stream())
+                .flatMap(node -> node.getDiskInfosMap().values().stream())
+                .flatMap(disk -> disk.getVolumeInfosList().stream())
+                .collect(Collectors.groupingBy(VolumeInformationMessage::getId))
+                .values()
+                .stream()
+                .filter(replicas -> replicas.size()
+                        < ReplicaPlacement.fromByte(replicas.getFirst().getReplicaPlacement())
+                                .replicaCount())
+                .map(replicas -> new VolumeId(replicas.getFirst().getId()))
+                .collect(Collectors.toSet());
     }
 }
