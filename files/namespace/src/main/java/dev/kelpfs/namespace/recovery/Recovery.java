@@ -3,7 +3,6 @@ package dev.kelpfs.namespace.recovery;
 import com.google.protobuf.TextFormat;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.BucketPaths;
 import dev.kelpfs.namespace.Namespace;
@@ -187,16 +186,32 @@ public final class Recovery {
      * Releases held data before its window ends, oldest first, unless the policy is strict. Data that a snapshot or a
      * running restore needs is kept.
      *
-     * @param volumes selects the data that has a chunk in one of these volumes
+     * @param volumes selects the data that has a chunk in one of these volumes, also through a manifest
      * @param bytes how much to release
      * @return the number of records that were released
      */
     public long evict(Set<VolumeId> volumes, long bytes) throws NamespaceException, IOException {
+        // The selection is repeated in a transaction, which must not wait for a volume server.
+        Map<FileChunk, Boolean> manifests = new HashMap<>();
         return sweeper.evict(
-                held -> held.getChunksList().stream()
-                        .flatMap(chunk -> ChunkIds.of(chunk).stream())
-                        .anyMatch(chunk -> volumes.contains(chunk.volume())),
+                held -> isInAny(held.getChunksList(), volumes)
+                        || held.getChunksList().stream()
+                                .filter(FileChunk::getIsChunkManifest)
+                                .anyMatch(chunk -> manifests.computeIfAbsent(chunk, _ -> listsAny(chunk, volumes))),
                 bytes);
+    }
+
+    private boolean listsAny(FileChunk manifest, Set<VolumeId> volumes) {
+        try {
+            return isInAny(data.expand(List.of(manifest)), volumes);
+        } catch (IOException e) {
+            LOG.debug("cannot read a manifest of held data", e);
+            return false;
+        }
+    }
+
+    private static boolean isInAny(List<FileChunk> chunks, Set<VolumeId> volumes) {
+        return RestorePlan.ids(chunks).stream().anyMatch(chunk -> volumes.contains(chunk.volume()));
     }
 
     /** Like {@link #evict}, for all data of a bucket, whose volumes are deleted if the bucket no longer exists. */

@@ -30,6 +30,9 @@ final class FakeData implements RecoveryData {
     /** The copies that no entry has referenced yet, which a filer deletes after a crash. */
     final Set<FileId> pending = new HashSet<>();
 
+    /** Where new chunks are stored. */
+    VolumeId volume = VOLUME;
+
     int copies;
     private long keys;
 
@@ -56,7 +59,7 @@ final class FakeData implements RecoveryData {
     }
 
     private FileId nextId() {
-        return new FileId(VOLUME, new NeedleKey(++keys), new Cookie(1));
+        return new FileId(volume, new NeedleKey(++keys), new Cookie(1));
     }
 
     /** Returns the chunks that hold a file's content, in order. */

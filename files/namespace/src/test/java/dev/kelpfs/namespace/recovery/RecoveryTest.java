@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.EpochNanos;
+import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.LockAttributes;
 import dev.kelpfs.entry.NameRange;
@@ -261,6 +262,20 @@ class RecoveryTest {
         fixture.delete("/data/one");
         fixture.sweep(other);
         assertThat(recovery.evictVolume(Map.of(FakeData.VOLUME, 3L))).contains(FakeData.VOLUME);
+    }
+
+    @Test
+    void evictionFindsChunksWhoseManifestIsInAnotherVolume() throws Exception {
+        Entry plain = fixture.file("ab");
+        fixture.data.volume = new VolumeId(2);
+        namespace.create(
+                DATA.child("one"),
+                RecoveryFixture.file(List.of(fixture.data.manifest(plain.getChunksList()))),
+                WriteOptions.DEFAULT);
+        fixture.delete("/data/one");
+        assertThat(recovery.evictVolume(Map.of(FakeData.VOLUME, 2L))).contains(FakeData.VOLUME);
+        fixture.sweep(other);
+        assertThat(fixture.data.chunks).isEmpty();
     }
 
     @Test
