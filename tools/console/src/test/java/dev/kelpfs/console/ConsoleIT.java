@@ -140,6 +140,7 @@ class ConsoleIT {
             assertThat(browser.open("restore?path=/buckets/undo&snapshot=one").body())
                     .contains("/buckets/undo/a b.txt");
 
+            assertThat(browser.open("deleted?bucket=undo").body()).contains("a b.txt");
             assertThat(reader.open("deleted?bucket=undo").body()).doesNotContain("a b.txt");
             assertThat(reader.open("objects?bucket=undo&prefix=.snapshot/one/").statusCode())
                     .isEqualTo(403);
@@ -148,6 +149,22 @@ class ConsoleIT {
             assertThat(browser.send("restore", "path", "/buckets/undo").body()).contains("done: 1 restored");
             assertThat(browser.open("download?bucket=undo&key=a%20b.txt").body())
                     .isEqualTo("content");
+
+            String at = Instant.now().toString();
+            browser.put(cluster.filer.address().http() + "/buckets/undo/a%20b.txt", "ransom");
+            assertThat(browser.open("restore?path=/buckets/undo&overwrite=on&at=" + at)
+                            .body())
+                    .contains("/buckets/undo/a b.txt");
+            assertThat(browser.open("download?bucket=undo&key=a%20b.txt").body())
+                    .as("a preview changes nothing")
+                    .isEqualTo("ransom");
+            browser.send("restore", "path", "/buckets/undo", "overwrite", "on", "at", at);
+            Await.until(
+                    "the overwrite is reverted",
+                    Await.MAX_TIMEOUT,
+                    () -> browser.open("download?bucket=undo&key=a%20b.txt")
+                            .body()
+                            .equals("content"));
             assertThat(browser.send("snapshot-delete", "path", "/buckets/undo", "name", "one")
                             .body())
                     .contains("No snapshots");

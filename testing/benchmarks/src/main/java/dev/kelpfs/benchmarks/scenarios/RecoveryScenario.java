@@ -77,10 +77,13 @@ final class RecoveryScenario implements Scenario {
     }
 
     private void restore(Run run, Server server) throws Exception {
+        double idle = server.gateway.cpuSeconds();
         run.record("upload", Unit.PER_SECOND, server.rate("PUT", "restored", restoredObjects));
+        run.record("CPU per upload", Unit.MICROSECONDS, (server.gateway.cpuSeconds() - idle) * 1e6 / restoredObjects);
         EntryPath directory = STORED.child("restored");
         for (int i = 0; i < DIRECTORIES; i++) server.files.delete(directory.child(Integer.toString(i)), true);
         server.awaitIdle();
+        double before = server.gateway.cpuSeconds();
         double seconds = Run.seconds(() -> {
             RestoreJob job = server.recovery.restore(RestoreRequest.newBuilder()
                     .setPath(directory.toString())
@@ -96,6 +99,10 @@ final class RecoveryScenario implements Scenario {
         run.record("restore of " + restoredObjects + " objects", Unit.PER_SECOND, restoredObjects / seconds)
                 .relativeTo("upload")
                 .atLeast(3);
+        run.record(
+                "CPU per restored object",
+                Unit.MICROSECONDS,
+                (server.gateway.cpuSeconds() - before) * 1e6 / restoredObjects);
     }
 
     /** The objects are empty and are written in bulk, because a snapshot concerns only their metadata. */

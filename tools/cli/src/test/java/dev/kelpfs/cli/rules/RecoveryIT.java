@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.cli.client.InProcessCluster;
+import dev.kelpfs.core.Md5;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filesystem.local.LocalFileTree;
 import dev.kelpfs.s3.lifecycle.LifecycleRun;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.testkit.Await;
+import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
@@ -26,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +36,11 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import software.amazon.awssdk.core.ResponseBytes;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 import software.amazon.awssdk.services.s3.model.ExpirationStatus;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.LifecycleRule;
 
 /** Recovers, through the shell, what each protocol has deleted, and reads snapshots through each protocol. */
@@ -242,6 +247,46 @@ class RecoveryIT {
 
         assertThat(read(http, bucket + ".snapshot/s/in-snapshot")).isEqualTo(Operation.CONTENT);
         assertThat(read(http, bucket + "expired")).isEqualTo(Operation.CONTENT);
+    }
+
+    @Test
+    void heldObjectUsesNoQuotaAndReturnsWithItsProperties() throws Exception {
+        s3.client().createBucket(request -> request.bucket("intact"));
+        shell("s3.bucket.quota -name=intact -op=set -sizeMB=1");
+        byte[] content = new Seed(1).bytes(700_000);
+        byte[] key = new Seed(2).bytes(32);
+        String keyText = Base64.getEncoder().encodeToString(key);
+        String keyMd5 = Base64.getEncoder().encodeToString(Md5.of(key));
+        String etag = s3.client()
+                .putObject(
+                        request -> request.bucket("intact")
+                                .key("secret")
+                                .metadata(Map.of("owner", "anna"))
+                                .tagging("color=red")
+                                .sseCustomerAlgorithm("AES256")
+                                .sseCustomerKey(keyText)
+                                .sseCustomerKeyMD5(keyMd5),
+                        RequestBody.fromBytes(content))
+                .eTag();
+        Runnable putOther = () ->
+                s3.client().putObject(request -> request.bucket("intact").key("other"), RequestBody.fromBytes(content));
+        assertThatThrownBy(putOther::run).hasMessageContaining("quota");
+        s3.client().deleteObject(request -> request.bucket("intact").key("secret"));
+        putOther.run();
+
+        shell("fs.undelete /buckets/intact");
+        ResponseBytes<GetObjectResponse> restored = s3.client()
+                .getObjectAsBytes(request -> request.bucket("intact")
+                        .key("secret")
+                        .sseCustomerAlgorithm("AES256")
+                        .sseCustomerKey(keyText)
+                        .sseCustomerKeyMD5(keyMd5));
+        assertThat(restored.asByteArray()).isEqualTo(content);
+        assertThat(restored.response().eTag()).isEqualTo(etag);
+        assertThat(restored.response().metadata()).isEqualTo(Map.of("owner", "anna"));
+        assertThat(restored.response().tagCount()).isOne();
+        assertThatThrownBy(() -> s3.read("/buckets/intact/secret"), "without the key")
+                .isNotNull();
     }
 
     private String putVersion(String key, String content) {
