@@ -164,6 +164,7 @@ enum RpcPermissions {
               ChangeRepairs always
               UpdateFilerGroup always
               PruneCollection always
+              ExpediteVacuum always
               ListHolders
               ReopenVolume
             kelp_pb.Entries

@@ -23,6 +23,12 @@ final class HedgedUploads implements AutoCloseable {
     /** Maximum number of writes that one attempt starts, including the first. */
     private static final int MAX_WRITES = 4;
 
+    /**
+     * How often an upload meets a full disk before that counts as a failure. The master learns of one a little later,
+     * and other writes may take the space that is freed.
+     */
+    private static final int MAX_FULL_DISKS = 12;
+
     /** The transfer rate below which a large write counts as overdue. */
     private static final long EXPECTED_BYTES_PER_MILLI = 16 << 10;
 
@@ -54,12 +60,19 @@ final class HedgedUploads implements AutoCloseable {
      */
     <T> T put(Assignment first, long bytes, UploadSteps<T> steps, Executor threads) throws IOException {
         UploadRetries retries = new UploadRetries(options);
-        for (Assignment id = first; ; id = steps.assign()) {
+        Assignment id = first;
+        for (int fullDisks = 0; ; ) {
             try {
                 return new Attempt<>(steps, bytes, retries.timeout(), threads).run(id);
             } catch (KelpException e) {
                 if (e.isFinal()) throw e;
-                retries.waitOrThrow(e, id);
+                boolean isDiskFull =
+                        e.isDiskFull() && !options.retryTimeout().isZero() && ++fullDisks <= MAX_FULL_DISKS;
+                if (isDiskFull) Sleeper.of(RetryPolicy.BACKOFF.after(fullDisks), "upload of " + id.id());
+                else retries.waitOrThrow(e, id);
+                id = steps.assign();
+                // The assignment may have waited long for space, which is not the upload's time.
+                if (isDiskFull) retries = new UploadRetries(options);
             }
         }
     }

@@ -13,6 +13,7 @@ public class KelpException extends IOException {
     private static final int NONE = 0;
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int UNAVAILABLE = 503;
+    private static final String DISK_FULL = "no space left on the disk";
 
     private final int httpStatus;
     private final Reason reason;
@@ -97,6 +98,11 @@ public class KelpException extends IOException {
         return here
                 || Arrays.stream(getSuppressed())
                         .anyMatch(other -> other instanceof KelpException refusal && refusal.isOverload());
+    }
+
+    /** Returns whether a write failed because the disk of a replica is full. Only the text passes between replicas. */
+    boolean isDiskFull() {
+        return httpStatus != NONE && String.valueOf(getMessage()).contains(DISK_FULL);
     }
 
     /** Returns whether the rejection is final, meaning that any other server would reject the request too. */

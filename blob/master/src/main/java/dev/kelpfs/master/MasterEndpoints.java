@@ -294,6 +294,11 @@ final class MasterEndpoints {
         public boolean reopenVolume(int volumeId) throws IOException {
             return leading().shardRepair.reopen(new VolumeId(volumeId));
         }
+
+        @Override
+        public void expediteVacuum() throws IOException {
+            leading().shardRepair.expediteVacuum();
+        }
     }
 
     private ClusterHealth health(HealthRequest request) {

@@ -73,6 +73,7 @@ final class DataDirectory {
     private final ConcurrentHashMap<VolumeId, Volume> volumes = new ConcurrentHashMap<>();
     private final ConcurrentSkipListMap<VolumeName, String> rejected =
             new ConcurrentSkipListMap<>(Comparator.comparing(VolumeName::toString));
+    private final VacuumReserve reserve;
     private volatile DiskSpace space;
     private volatile boolean low;
     private volatile boolean draining;
@@ -106,6 +107,8 @@ final class DataDirectory {
         this.threads = threads;
         this.space = space;
         this.draining = disk.exists(options.path().resolve(DRAINING_FILE));
+        this.reserve = new VacuumReserve(volumes.values(), environment.ticker(), this::checkSpace);
+        setPreallocating(false);
         // Index hash seeds must be unpredictable to clients. Derive them from one secure value, because a secure draw
         // per volume would slow down startup.
         Random seeds = new Random(environment.random().nextLong());
@@ -117,6 +120,7 @@ final class DataDirectory {
                 minDurability,
                 seeds,
                 this::onOutOfSpace,
+                reserve,
                 SyncPoints.open(disk, options.path()),
                 environment.tier());
     }
@@ -215,6 +219,7 @@ final class DataDirectory {
             }
         });
         context.syncPoints().sync();
+        checkSpace();
     }
 
     /**
@@ -382,34 +387,43 @@ final class DataDirectory {
 
     /** Checks free space and marks the volumes read-only or writable accordingly. */
     void checkSpace() {
-        if (readSpace()) applySpace();
+        readSpace();
+        applySpace();
     }
 
-    private boolean readSpace() {
-        try {
-            space = disk.space(options.path());
-            return true;
-        } catch (IOException e) {
-            LOG.warn("failed to read the free space of {}: {}", options.path(), e.getMessage());
-            return false;
-        }
+    private void readSpace() {
+        reserve.measure(() -> {
+            try {
+                space = disk.space(options.path());
+            } catch (IOException e) {
+                LOG.warn("failed to read the free space of {}: {}", options.path(), e.getMessage());
+            }
+            return space;
+        });
     }
 
-    private void applySpace() {
+    /** Appends to preallocated volumes take no free space, so rejecting them would keep none for a vacuum. */
+    void setPreallocating(boolean preallocating) {
+        reserve.setEnabled(!preallocating && !options.minFreeSpace().isNone());
+    }
+
+    private synchronized void applySpace() {
         boolean nowLow = options.minFreeSpace().isViolatedBy(space)
+                || reserve.isReached()
                 || space.freeBytes() < fullBelowBytes
                 || (low && space.freeBytes() < options.minFreeSpace().recoveryThresholdBytes(space.totalBytes()));
         if (!nowLow) fullBelowBytes = 0;
         boolean hasChanged = nowLow != low;
         if (hasChanged) {
             LOG.warn(
-                    "disk space for {} changed from {} to {}: {} of {} bytes free, minimum is {}",
+                    "disk space for {} changed from {} to {}: {} of {} bytes free, minimum is {}, a vacuum needs {} bytes",
                     options.path(),
                     low ? "low" : "sufficient",
                     nowLow ? "low" : "sufficient",
                     space.freeBytes(),
                     space.totalBytes(),
-                    options.minFreeSpace());
+                    options.minFreeSpace(),
+                    reserve.bytes());
         }
         low = nowLow;
         for (Volume volume : volumes.values()) volume.setDiskLow(low, lowReason());
@@ -446,11 +460,13 @@ final class DataDirectory {
     }
 
     private String lowReason() {
-        return "the disk for " + options.path() + " has " + space.freeBytes() + " bytes free"
-                + (fullBelowBytes > 0
-                        ? " and a write ran out of space"
-                        : "; it fell below the minimum of " + options.minFreeSpace() + " and accepts writes again at "
-                                + options.minFreeSpace().recoveryThresholdBytes(space.totalBytes()) + " bytes free");
+        String reason = "no space left on the disk holding " + options.path() + ", which has " + space.freeBytes()
+                + " bytes free";
+        if (fullBelowBytes > 0) return reason + " and rejected a write";
+        if (reserve.isReached() && !options.minFreeSpace().isViolatedBy(space))
+            return reason + " and keeps " + reserve.bytes() + " for a vacuum";
+        return reason + "; it fell below the minimum of " + options.minFreeSpace() + " and accepts writes again at "
+                + options.minFreeSpace().recoveryThresholdBytes(space.totalBytes()) + " bytes free";
     }
 
     /** Refreshes the free space and returns an error message if storing this many bytes would violate the minimum. */
@@ -521,6 +537,7 @@ final class DataDirectory {
                 volumes.size(),
                 Math.max(0, effectiveMaxVolumes(sizeLimitBytes, preallocating) + measured - unreported),
                 space,
+                reserve.borrowedBytes(),
                 low,
                 fault(),
                 List.copyOf(rejected.values()));

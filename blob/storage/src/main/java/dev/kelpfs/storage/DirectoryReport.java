@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param uuid the contents of its {@code vol_dir.uuid}
  * @param effectiveMaxVolumes the current volume limit; equals the number of mounted volumes while disk space is low
  * @param space the disk space at the last check
- * @param low whether free space is below the minimum
+ * @param borrowedBytes roughly how much of the used space was the copies of running vacuums
+ * @param low whether free space is below the minimum or the vacuum reserve
  * @param fault why the disk does not take writes as it should, or empty if it does
  * @param rejected volumes that could not be mounted, each with the reason
  */
@@ -27,6 +28,7 @@ public record DirectoryReport(
         int volumes,
         int effectiveMaxVolumes,
         DiskSpace space,
+        long borrowedBytes,
         boolean low,
         Optional<DiskFault> fault,
         List<String> rejected) {}

@@ -65,7 +65,10 @@ sealed interface DirectorySelection {
         Optional<DiskFault> failure = directory.failure();
         if (failure.isPresent())
             return Optional.of(" is out of service: " + failure.get().description());
-        if (directory.isLow()) return Optional.of(" fell below its minimum free space of " + options.minFreeSpace());
+        if (directory.isLow()) {
+            return Optional.of(
+                    " fell below its minimum free space of " + options.minFreeSpace() + " or what a vacuum needs");
+        }
         int mounted = directory.volumes().size();
         if (mounted - removedVolumes < directory.effectiveMaxVolumes(sizeLimitBytes, preallocating))
             return Optional.empty();

@@ -18,6 +18,11 @@ public record MinFreeSpace(double percent, long bytes) {
         if (bytes < 0) throw new IllegalArgumentException("size must not be negative, got " + bytes);
     }
 
+    /** Returns whether the disk may be filled completely. */
+    boolean isNone() {
+        return bytes == 0 && percent == 0;
+    }
+
     /** Returns whether free space is below this minimum. */
     public boolean isViolatedBy(DiskSpace space) {
         return bytes > 0 ? space.freeBytes() < bytes : space.freePercent() < percent;

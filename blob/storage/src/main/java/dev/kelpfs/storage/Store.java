@@ -204,6 +204,7 @@ public final class Store implements AutoCloseable {
         this.sizeLimitBytes = bytes;
         this.sizeLimitKnown = true;
         this.preallocating = preallocating;
+        directories.forEach(directory -> directory.setPreallocating(preallocating));
     }
 
     /**
@@ -454,7 +455,7 @@ public final class Store implements AutoCloseable {
         for (DataDirectory directory : directories) directory.setDraining(draining);
     }
 
-    /** Checks the free space of every directory. Call once a minute. */
+    /** Checks the free space of every directory. Call every few seconds. */
     public void checkSpace() {
         for (DataDirectory directory : directories) directory.checkSpace();
     }

@@ -92,7 +92,7 @@ class StoreDirectoriesTest {
     /** A write can run out of space even though free space is above the minimum, for example with quotas. */
     @Test
     void fullDiskRejectsWritesAndNotifies() throws Exception {
-        Store store = open(options(ONE));
+        Store store = open(new DataDirectoryOptions(ONE, DiskType.HDD, 8, new MinFreeSpace(0, 0), List.of()));
         Volume volume = allocate(store, 1, DiskType.HDD);
         CountDownLatch reported = new CountDownLatch(1);
         store.onSpaceChange(reported::countDown);

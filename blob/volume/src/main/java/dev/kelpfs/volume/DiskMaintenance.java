@@ -110,8 +110,7 @@ final class DiskMaintenance implements AutoCloseable {
 
     private void checkVolumes() {
         try {
-            // Check free space on every run: within a minute, fast clients could use up the headroom that a vacuum
-            // needs.
+
             store.checkSpace();
             boolean changed = store.checkPresence();
             if (!store.deleteExpired().isEmpty() || changed) volumesChanged.run();

@@ -10,6 +10,8 @@ import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.disk.Disk;
+import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.storage.AllocateResult;
 import dev.kelpfs.storage.DataDirectoryOptions;
@@ -53,7 +55,10 @@ class FullDiskVacuumTest {
             Volume volume = ((AllocateResult.Allocated) store.allocate(spec)).volume();
             FullDiskVacuum vacuum = new FullDiskVacuum(store, 0, Ticker.system());
             put(volume, 1, 10);
-            put(volume, 2, (int) disk.space(DATA).freeBytes() - 5_000);
+            put(volume, 2, 400_000);
+            try (DiskFile filler = disk.open(DATA.resolve("filler"), Disk.Open.CREATE)) {
+                filler.write(ByteBuffer.allocate((int) disk.space(DATA).freeBytes() - 5_000), 0);
+            }
             store.checkSpace();
             assertThat(volume.readOnly().isWritable()).isFalse();
             assertThat(vacuum.isNeeded()).as("before anything is deleted").isFalse();

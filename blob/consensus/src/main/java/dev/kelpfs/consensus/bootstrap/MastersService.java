@@ -6,6 +6,8 @@ import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.wire.kelp.ChangeRepairsRequest;
 import dev.kelpfs.wire.kelp.ChangeRepairsResponse;
 import dev.kelpfs.wire.kelp.ClusterHealth;
+import dev.kelpfs.wire.kelp.ExpediteVacuumRequest;
+import dev.kelpfs.wire.kelp.ExpediteVacuumResponse;
 import dev.kelpfs.wire.kelp.FailedWrite;
 import dev.kelpfs.wire.kelp.FailedWriteNoted;
 import dev.kelpfs.wire.kelp.FilerGroupRecord;
@@ -74,6 +76,9 @@ public final class MastersService extends MastersImplBase {
 
         /** Requests that a volume be decoded so that it accepts writes, and returns whether it has been. */
         boolean reopenVolume(int volumeId) throws IOException;
+
+        /** Has erasure-coded volumes with enough garbage vacuumed without the usual delay. */
+        void expediteVacuum() throws IOException;
     }
 
     /**
@@ -147,6 +152,14 @@ public final class MastersService extends MastersImplBase {
                 () -> ReopenVolumeResponse.newBuilder()
                         .setOpen(administration.reopenVolume(request.getVolumeId()))
                         .build());
+    }
+
+    @Override
+    public void expediteVacuum(ExpediteVacuumRequest request, StreamObserver<ExpediteVacuumResponse> responseObserver) {
+        complete(responseObserver, () -> {
+            administration.expediteVacuum();
+            return ExpediteVacuumResponse.getDefaultInstance();
+        });
     }
 
     @FunctionalInterface

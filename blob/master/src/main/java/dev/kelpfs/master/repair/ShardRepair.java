@@ -63,6 +63,9 @@ public final class ShardRepair implements AutoCloseable {
     /** Maximum wait before a volume is rewritten, in which further deletions or servers may arrive. */
     private static final Duration MAX_RECODE_DELAY = Duration.ofMinutes(15);
 
+    /** How long a request to vacuum without that wait applies. */
+    private static final Duration EXPEDITE_PERIOD = Duration.ofMinutes(1);
+
     private static final int MAX_REOPENED = 1000;
 
     private final RepairSettings settings;
@@ -86,6 +89,7 @@ public final class ShardRepair implements AutoCloseable {
 
     private final Map<ShardTask.Key, Long> failedNanos = new HashMap<>();
     private long encodingNanos;
+    private volatile long expeditedNanos;
 
     /** True if the last scan left work that the next one should not wait for. Confined to the {@link #task} thread. */
     private boolean hasBacklog;
@@ -135,6 +139,7 @@ public final class ShardRepair implements AutoCloseable {
         this.channels = channels;
         this.random = random;
         this.encodingNanos = ticker.nanos();
+        this.expeditedNanos = encodingNanos - EXPEDITE_PERIOD.toNanos();
         this.task = new PeriodicTask(
                 "erasure-coded volume scan",
                 Thread.ofVirtual().name("kelp-master-shards").factory(),
@@ -179,11 +184,22 @@ public final class ShardRepair implements AutoCloseable {
         return false;
     }
 
+    /** Requests that volumes with enough garbage be rewritten without delay for a while. Never blocks. */
+    public void expediteVacuum() {
+        expeditedNanos = ticker.nanos();
+    }
+
+    private boolean isExpedited() {
+        return ticker.since(expeditedNanos).compareTo(EXPEDITE_PERIOD) < 0;
+    }
+
     private void scanIfDue() throws InterruptedException {
         if (!isLeader.getAsBoolean()) return;
         Duration interval = min(encoding.quietFor(), MAX_ENCODING_INTERVAL);
-        boolean isFull =
-                hasBacklog || !reopened.isEmpty() || ticker.since(encodingNanos).compareTo(interval) >= 0;
+        boolean isFull = hasBacklog
+                || isExpedited()
+                || !reopened.isEmpty()
+                || ticker.since(encodingNanos).compareTo(interval) >= 0;
         boolean wasComplete = isComplete;
         isComplete = cluster.volumes.isComplete();
         if (!isFull && isComplete && wasComplete) return;
@@ -316,7 +332,7 @@ public final class ShardRepair implements AutoCloseable {
             // The missing shards may return with their server.
             case RESTORE_PLAIN -> cluster.volumes.hasAbsentHolders(task.volume()) ? settings.after() : Duration.ZERO;
             case REMOVE_SURPLUS, MERGE_DELETIONS -> settings.settling();
-            case RECODE -> min(encoding.quietFor(), MAX_RECODE_DELAY);
+            case RECODE -> isExpedited() ? Duration.ZERO : min(encoding.quietFor(), MAX_RECODE_DELAY);
             case REMOVE_PLAIN, ENCODE, REOPEN -> Duration.ZERO;
         };
     }

@@ -72,7 +72,7 @@ final class TieredVolumeOpener {
         long end = Math.ceilDiv(object.bytes(), RecordVersion.UNIT_BYTES) * RecordVersion.UNIT_BYTES;
         VolumeWriter writer = new VolumeWriter(
                 superblock.ttl(),
-                context.clock(),
+                context,
                 loaded.counters(),
                 new DataHashes(0),
                 new AppendLog(generation, end, loaded.replay().rows() * IndexRow.BYTES, 0),

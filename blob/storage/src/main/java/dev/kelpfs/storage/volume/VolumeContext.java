@@ -14,6 +14,7 @@ import java.util.random.RandomGenerator;
  * @param minDurability the minimum durability of every append and deletion, regardless of the request
  * @param random generates unpredictable seeds; must be thread-safe
  * @param diskFull called on any thread when an append runs out of disk space; must not block
+ * @param space admits the appends of new files
  * @param syncPoints the sync state of the directory's volumes
  * @param tier reads the data of tiered volumes
  */
@@ -25,12 +26,13 @@ public record VolumeContext(
         Durability minDurability,
         RandomGenerator random,
         Runnable diskFull,
+        AppendSpace space,
         SyncPoints syncPoints,
         RemoteTier tier) {
     /** Returns the context of a tiered volume, whose blocking work waits for the tier rather than for the disk. */
     VolumeContext onTierThreads() {
         return new VolumeContext(
-                disk, clock, ticker, tier.threads(), minDurability, random, diskFull, syncPoints, tier);
+                disk, clock, ticker, tier.threads(), minDurability, random, diskFull, space, syncPoints, tier);
     }
 
     /** Creates a context without a disk-full callback, which does not record syncs. */
@@ -41,7 +43,17 @@ public record VolumeContext(
             Executor diskThreads,
             Durability minDurability,
             RandomGenerator random) {
-        this(disk, clock, ticker, diskThreads, minDurability, random, () -> {}, SyncPoints.none(disk), RemoteTier.NONE);
+        this(
+                disk,
+                clock,
+                ticker,
+                diskThreads,
+                minDurability,
+                random,
+                () -> {},
+                AppendSpace.UNLIMITED,
+                SyncPoints.none(disk),
+                RemoteTier.NONE);
     }
 
     /** Creates a context with a frozen ticker, so that syncs appear instantaneous and are never delayed. */

@@ -367,7 +367,7 @@ public final class VolumeOpener {
         DataHashes dataHashes = new DataHashes(loaded.counters().live() == 0 ? end : 0);
         VolumeWriter writer = new VolumeWriter(
                 ttl,
-                context.clock(),
+                context,
                 loaded.counters(),
                 dataHashes,
                 log,

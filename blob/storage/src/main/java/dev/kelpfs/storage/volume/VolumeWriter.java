@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class VolumeWriter {
     private final Ttl volumeTtl;
+    private final VolumeContext context;
     private final InstantSource clock;
     private final VolumeCounters counters;
     private final AppendLog log;
@@ -39,14 +40,15 @@ final class VolumeWriter {
 
     VolumeWriter(
             Ttl volumeTtl,
-            InstantSource clock,
+            VolumeContext context,
             VolumeCounters counters,
             DataHashes dataHashes,
             AppendLog log,
             long modifiedEpochSeconds,
             long storedEpochSeconds) {
         this.volumeTtl = volumeTtl;
-        this.clock = clock;
+        this.context = context;
+        this.clock = context.clock();
         this.counters = counters;
         this.dataHashes = dataHashes;
         this.log = log;
@@ -64,7 +66,7 @@ final class VolumeWriter {
                 && nextCounters.hash() == counters.hash();
         DataHashes nextHashes = same ? dataHashes.movedTo(nextLog.datEnd()) : new DataHashes(0);
         VolumeWriter next = new VolumeWriter(
-                volumeTtl, clock, nextCounters, nextHashes, nextLog, lastWriteEpochSeconds, lastStoredEpochSeconds);
+                volumeTtl, context, nextCounters, nextHashes, nextLog, lastWriteEpochSeconds, lastStoredEpochSeconds);
         next.lastStoredByClockEpochSeconds = lastStoredByClockEpochSeconds;
         return next;
     }
@@ -128,13 +130,20 @@ final class VolumeWriter {
         // The TTL will run from the modification time, so it cannot be the client's.
         if (!draft.ttl().isNone() && TtlStart.isAhead(nanos, clockNanos))
             draft = draft.modifiedAt(clockNanos / EpochNanos.PER_SECOND);
-        AppendResult rejection = store(
-                keyBits,
-                draft.bodyBytes(generation.version),
-                log.encoder.encode(draft, cookie, nanos),
-                nanos,
-                draft.checksum());
-        return rejection != null ? rejection : new AppendResult.Stored(draft.dataBytes(), draft.checksum(), nanos);
+        int bodyBytes = draft.bodyBytes(generation.version);
+        AppendSpace.Admission admission = context.space().begin(bodyBytes, mayBlock);
+        if (admission == AppendSpace.Admission.WOULD_BLOCK) return AppendResult.Busy.INSTANCE;
+        if (admission == AppendSpace.Admission.REJECTED) {
+            return new AppendResult.ReadOnly(
+                    "no space left on the disk holding " + generation.datPath + " except what a vacuum needs");
+        }
+        try {
+            AppendResult rejection =
+                    store(keyBits, bodyBytes, log.encoder.encode(draft, cookie, nanos), nanos, draft.checksum());
+            return rejection != null ? rejection : new AppendResult.Stored(draft.dataBytes(), draft.checksum(), nanos);
+        } finally {
+            context.space().end(bodyBytes);
+        }
     }
 
     /**

@@ -122,7 +122,7 @@ public final class VacuumRpcs {
     /**
      * Commits a compaction.
      *
-     * @return the volume size after the commit, and whether the volume was read-only before the commit
+     * @return the volume size after the commit, and whether the volume has remained read-only
      */
     VacuumVolumeCommitResponse commit(VacuumVolumeCommitRequest request) throws StatusException, IOException {
         Volume volume = mounted(request.getVolumeId());
@@ -137,10 +137,12 @@ public final class VacuumRpcs {
         } finally {
             metrics.committed(done, ticker.nanos() - startNanos);
         }
+        // Writes may be waiting for the freed space.
+        if (done) store.checkSpace();
         return switch (result) {
             case CommitResult.Committed(boolean wasReadOnly, long datBytes, int revision) ->
                 VacuumVolumeCommitResponse.newBuilder()
-                        .setIsReadOnly(wasReadOnly)
+                        .setIsReadOnly(wasReadOnly && !volume.readOnly().isWritable())
                         .setVolumeSize(datBytes)
                         .build();
             case CommitResult.NothingCompacted(var detail) -> throw failed(detail);

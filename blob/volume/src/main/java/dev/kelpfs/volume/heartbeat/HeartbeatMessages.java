@@ -49,7 +49,9 @@ public final class HeartbeatMessages {
             return new DiskTypeTotals(
                     directory.effectiveMaxVolumes(),
                     directory.space().totalBytes(),
-                    directory.space().freeBytes());
+                    // Otherwise every vacuum would look like a further shortage, and evict more held data.
+                    Math.min(
+                            directory.space().totalBytes(), directory.space().freeBytes() + directory.borrowedBytes()));
         }
 
         DiskTypeTotals plus(DiskTypeTotals other) {

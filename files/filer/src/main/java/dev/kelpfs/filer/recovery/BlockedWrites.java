@@ -35,6 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,6 +67,9 @@ public final class BlockedWrites implements SpaceReclaimer, AutoCloseable {
 
     /** How long an empty volume may stay listed after its deletion was requested, before it counts as refused. */
     private static final Duration PRUNE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** How long freed space may take to reach the master: a volume server's disk check and its heartbeat. */
+    private static final Duration REPORT_DELAY = Duration.ofSeconds(10);
 
     private static final int MAX_PLACEMENTS = 256;
 
@@ -206,8 +210,11 @@ public final class BlockedWrites implements SpaceReclaimer, AutoCloseable {
         /** When the deletion of each volume that is listed as empty was first requested. */
         private final Map<VolumeId, Long> prunedNanos = new HashMap<>();
 
-        /** Each vacuumed volume with its revision before, because a stale list shows its garbage again. */
-        private final Set<List<Integer>> vacuumed = new HashSet<>();
+        /** Each vacuumed volume as it was listed before, because a stale list shows its garbage again. */
+        private final Set<List<Long>> vacuumed = new HashSet<>();
+
+        /** The volumes whose vacuum failed, which are tried again after the others. */
+        private final Set<Integer> failed = new HashSet<>();
 
         private long progressNanos = ticker.nanos();
 
@@ -265,21 +272,44 @@ public final class BlockedWrites implements SpaceReclaimer, AutoCloseable {
             evictFromDisks(shortage);
             evictFromOwn(own);
             Duration sinceEviction = Eviction.sinceEviction(status());
-            // Another filer may have evicted, so any recent eviction is worth the wait.
-            isWaiting = sinceEviction.compareTo(STALL_TIMEOUT) < 0;
-            boolean hasVacuumed = sinceEviction.compareTo(Eviction.VACUUM_PERIOD) <= 0
-                    && (vacuum(List.of(shortage.vacuumable(own))) || vacuum(shortage.pools()));
-            return isWaiting || hasVacuumed || (!own.volumes().isEmpty() && freesVolume(list))
+            boolean hasEvicted = sinceEviction.compareTo(Eviction.VACUUM_PERIOD) <= 0;
+            // Another filer may have evicted or vacuumed, so any recent eviction is worth the wait.
+            isWaiting = sinceEviction.compareTo(STALL_TIMEOUT) < 0
+                    || (hasEvicted && ticker.since(progressNanos).compareTo(REPORT_DELAY) < 0);
+            return vacuum(shortage, own, hasEvicted)
+                            || isWaiting
+                            || (!own.volumes().isEmpty() && freesVolume(list))
                     ? Progress.WAITING
                     : Progress.HOPELESS;
         }
 
-        private boolean vacuum(List<SpaceShortage.Pool> pools) throws IOException {
-            Optional<VolumeInformationMessage> volume = Eviction.vacuum(masters, pools);
-            if (volume.isPresent()
-                    && vacuumed.add(List.of(volume.get().getId(), volume.get().getCompactRevision())))
-                progressNanos = ticker.nanos();
-            return volume.isPresent();
+        /** Vacuums one volume, and returns whether that is worth waiting for. */
+        private boolean vacuum(SpaceShortage shortage, SpaceShortage.Pool own, boolean hasEvicted) {
+            Predicate<VolumeInformationMessage> isNew =
+                    each -> !vacuumed.contains(state(each)) && !failed.contains(each.getId());
+            Optional<VolumeInformationMessage> volume =
+                    shortage.vacuumable(own).nextVacuum(isNew).or(() -> shortage.nextVacuum(isNew));
+            if (volume.isPresent()) {
+                try {
+                    Eviction.vacuum(masters, volume.get());
+                    vacuumed.add(state(volume.get()));
+                    progressNanos = ticker.nanos();
+                } catch (IOException e) {
+                    LOG.debug("failed to vacuum volume {}", volume.get().getId(), e);
+                    failed.add(volume.get().getId());
+                }
+                return true;
+            }
+            if (failed.isEmpty())
+                return !vacuumed.isEmpty() && ticker.since(progressNanos).compareTo(REPORT_DELAY) < 0;
+            // The server of a full disk may be running a vacuum itself, which leaves no space for a second one.
+            failed.clear();
+            if (hasEvicted) progressNanos = ticker.nanos();
+            return hasEvicted;
+        }
+
+        private static List<Long> state(VolumeInformationMessage volume) {
+            return List.of((long) volume.getId(), (long) volume.getCompactRevision(), volume.getDeletedByteCount());
         }
 
         /** Gives up one volume of another collection that has only held data, and returns whether it is being deleted. */

@@ -4,7 +4,9 @@ import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.recovery.Recovery;
+import dev.kelpfs.wire.kelp.ExpediteVacuumRequest;
 import dev.kelpfs.wire.kelp.HeldUsage;
+import dev.kelpfs.wire.kelp.MastersGrpc;
 import dev.kelpfs.wire.kelp.RecoveryStatus;
 import dev.kelpfs.wire.kelp.RecoveryStatusRequest;
 import dev.kelpfs.wire.kelp.RetentionState;
@@ -15,17 +17,18 @@ import dev.kelpfs.wire.master.VolumeListResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Gives up held data when the cluster is short of space, and has the masters vacuum it. Confined to one thread. */
 final class Eviction {
+    private static final Logger LOG = LoggerFactory.getLogger(Eviction.class);
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(2);
 
     /** Listing the volumes is not free, so large clusters are checked less often. */
@@ -42,6 +45,9 @@ final class Eviction {
 
     /** When each bucket was evicted whose volumes are still being deleted. */
     private final Map<String, Long> evictedBuckets = new HashMap<>();
+
+    /** The volumes that are passed over until the others have been tried. */
+    private final Set<VolumeId> failedVacuums = new HashSet<>();
 
     private final VolumeGrowth growth = new VolumeGrowth();
     private Duration interval = MIN_INTERVAL;
@@ -71,7 +77,37 @@ final class Eviction {
                         .sum());
         boolean freesSlots = evictBuckets(shortage, status);
         if (!freesSlots && sinceEviction.compareTo(SETTLE_TIME) > 0) evictBytes(recovery, shortage);
-        if (vacuums) vacuum(masters, shortage.pools());
+        if (!vacuums) return;
+        if (shortage.pools().stream().anyMatch(SpaceShortage.Pool::hasShards)) expediteShardVacuum();
+        vacuumNext(shortage);
+    }
+
+    /** Shards cannot be rewritten once their disks are full, so the masters must not wait for more garbage. */
+    private void expediteShardVacuum() {
+        try {
+            masters.callLeader(
+                    "request to vacuum shards",
+                    master -> MastersGrpc.newBlockingStub(master.getChannel())
+                            .withDeadline(master.getCallOptions().getDeadline())
+                            .expediteVacuum(ExpediteVacuumRequest.getDefaultInstance()));
+        } catch (IOException e) {
+            // SeaweedFS masters cannot do this.
+            LOG.debug("failed to expedite the vacuum of shards", e);
+        }
+    }
+
+    private void vacuumNext(SpaceShortage shortage) throws IOException {
+        failedVacuums.retainAll(
+                shortage.pools().stream().flatMap(pool -> pool.ids().stream()).toList());
+        Optional<VolumeInformationMessage> volume =
+                shortage.nextVacuum(each -> !failedVacuums.contains(new VolumeId(each.getId())));
+        if (volume.isEmpty()) {
+            failedVacuums.clear();
+            return;
+        }
+        failedVacuums.add(new VolumeId(volume.get().getId()));
+        vacuum(masters, volume.get());
+        failedVacuums.remove(new VolumeId(volume.get().getId()));
     }
 
     static Duration sinceEviction(RecoveryStatus status) {
@@ -123,26 +159,14 @@ final class Eviction {
         return !relieved.isEmpty();
     }
 
-    /**
-     * Vacuums the volume with the highest share of garbage, which needs the least space and time for what it frees, so that a check never waits for more than one.
-     *
-     * @return the volume as it was listed, or empty if none has enough
-     */
-    static Optional<VolumeInformationMessage> vacuum(KelpClient masters, List<SpaceShortage.Pool> pools)
-            throws IOException {
-        Optional<VolumeInformationMessage> volume = pools.stream()
-                .flatMap(pool -> pool.volumes().stream())
-                .filter(SpaceShortage::isWorthVacuum)
-                .max(Comparator.comparingDouble(each -> each.getDeletedByteCount() / (double) each.getSize()));
-        if (volume.isEmpty()) return volume;
+    static void vacuum(KelpClient masters, VolumeInformationMessage volume) throws IOException {
         VacuumVolumeRequest request = VacuumVolumeRequest.newBuilder()
-                .setVolumeId(volume.get().getId())
+                .setVolumeId(volume.getId())
                 .setGarbageThreshold(SpaceShortage.MIN_GARBAGE)
                 .build();
         masters.callLeader(
-                "vacuum of volume " + volume.get().getId(),
+                "vacuum of volume " + volume.getId(),
                 master -> master.withDeadlineAfter(VACUUM_PERIOD.toSeconds(), TimeUnit.SECONDS)
                         .vacuumVolume(request));
-        return volume;
     }
 }

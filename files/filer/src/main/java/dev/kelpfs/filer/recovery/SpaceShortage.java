@@ -7,12 +7,14 @@ import dev.kelpfs.wire.master.DiskInfo;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
 import dev.kelpfs.wire.master.VolumeListResponse;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -27,8 +29,11 @@ import java.util.stream.Collectors;
 record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByCollection) {
     static final float MIN_GARBAGE = 0.02f;
 
-    /** Twice the default of the volume servers' {@code -minFreeSpace}. */
-    private static final int VACUUM_MARGIN_PERCENT = 2;
+    private static final Comparator<VolumeInformationMessage> BY_GARBAGE =
+            Comparator.comparingDouble(volume -> volume.getDeletedByteCount() / (double) volume.getSize());
+
+    /** The margin that volume servers add to their vacuum reserve, and as much again to act before they stop. */
+    private static final int VACUUM_MARGIN_PERCENT = 4;
 
     /**
      * Volumes that share their free space.
@@ -36,8 +41,17 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
      * @param volumes those that there is space to vacuum
      * @param ids all of them
      * @param bytes what is missing even after their garbage has been vacuumed; may be negative
+     * @param hasShards whether the ids include erasure-coded volumes
      */
-    record Pool(List<VolumeInformationMessage> volumes, Set<VolumeId> ids, long bytes) {}
+    record Pool(List<VolumeInformationMessage> volumes, Set<VolumeId> ids, long bytes, boolean hasShards) {
+        /** See {@link SpaceShortage#nextVacuum}. */
+        Optional<VolumeInformationMessage> nextVacuum(Predicate<VolumeInformationMessage> isAllowed) {
+            return volumes.stream()
+                    .filter(SpaceShortage::isWorthVacuum)
+                    .filter(isAllowed)
+                    .max(BY_GARBAGE);
+        }
+    }
 
     /**
      * Returns the shortage of the whole cluster.
@@ -130,7 +144,8 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
                         .filter(volume -> !blocked.contains(volume.getId()))
                         .toList(),
                 pool.ids,
-                pool.bytes);
+                pool.bytes,
+                pool.hasShards);
     }
 
     /** Returns the size of each volume by its id. */
@@ -141,7 +156,14 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
                         VolumeInformationMessage::getId, VolumeInformationMessage::getSize, Math::max));
     }
 
-    static boolean isWorthVacuum(VolumeInformationMessage volume) {
+    /** Returns the allowed volume with the highest share of garbage, whose vacuum takes the least for what it frees. */
+    Optional<VolumeInformationMessage> nextVacuum(Predicate<VolumeInformationMessage> isAllowed) {
+        return pools.stream()
+                .flatMap(pool -> pool.nextVacuum(isAllowed).stream())
+                .max(BY_GARBAGE);
+    }
+
+    private static boolean isWorthVacuum(VolumeInformationMessage volume) {
         return volume.getDeletedByteCount() > volume.getSize() * (double) MIN_GARBAGE;
     }
 
@@ -183,7 +205,7 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
                 total * reservePercent / 100,
                 Math.min(total / 2, largest + expected + total * VACUUM_MARGIN_PERCENT / 100));
         long missing = reserve - disk.getDiskFreeBytes();
-        // The volume server has stopped above the reserve, because its minimum of free space is higher.
+        // The volume server has stopped above the reserve, because of its own minimum or a large write.
         if (isBlocking
                 && disk.getVolumeInfosCount() > 0
                 && disk.getVolumeInfosList().stream().allMatch(VolumeInformationMessage::getReadOnly))
@@ -194,10 +216,11 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
                 .filter(volume -> volume.getSize() - volume.getDeletedByteCount() < disk.getDiskFreeBytes())
                 .toList();
         // Garbage is of no use until one vacuum fits, which then makes space for the next.
-        Pool pool = new Pool(
-                fitting, all.ids, fitting.stream().anyMatch(SpaceShortage::isWorthVacuum) ? all.bytes : missing);
-        disk.getEcShardInfosList().forEach(shards -> pool.ids.add(new VolumeId(shards.getId())));
-        return Optional.of(pool);
+        long bytes = fitting.stream().anyMatch(SpaceShortage::isWorthVacuum) ? all.bytes : missing;
+        // Shards on a full disk cannot be rewritten, so evicting their data would not help a waiting write.
+        boolean hasShards = !isBlocking && disk.getEcShardInfosCount() > 0;
+        if (hasShards) disk.getEcShardInfosList().forEach(shards -> all.ids.add(new VolumeId(shards.getId())));
+        return Optional.of(new Pool(fitting, all.ids, bytes, hasShards));
     }
 
     private static Pool pool(List<VolumeInformationMessage> volumes, long missing) {
@@ -209,6 +232,7 @@ record SpaceShortage(List<Pool> pools, long slots, Map<String, Long> slotsByColl
                 missing
                         - volumes.stream()
                                 .mapToLong(VolumeInformationMessage::getDeletedByteCount)
-                                .sum());
+                                .sum(),
+                false);
     }
 }

@@ -55,7 +55,7 @@ class SpaceShortageTest {
         assertThat(shortage(200, 1, 302).pools())
                 .as("the garbage does not count, because its vacuum does not fit")
                 .extracting(SpaceShortage.Pool::bytes)
-                .containsExactly(120 * MIB);
+                .containsExactly(140 * MIB);
     }
 
     @Test
@@ -67,7 +67,7 @@ class SpaceShortageTest {
         assertThat(SpaceShortage.of(list(200, 1, 52), 10, Map.of()).pools()).isEmpty();
         assertThat(SpaceShortage.of(list(150, 1, 52), 10, recent).pools())
                 .extracting(SpaceShortage.Pool::bytes)
-                .containsExactly(18 * MIB);
+                .containsExactly(38 * MIB);
 
         growth.update(list(200, 1, 110), 135 * second);
         assertThat(growth.update(list(200, 1, 110), 170 * second)).containsEntry(1, 0L);
