@@ -1,12 +1,14 @@
 """
-faults.py WEED IDENTITIES PORTS KILLS: four writers append through three servers, which are killed in turn, and through proxies
+faults.py WEED IDENTITIES KILLS: four writers append through three servers, which are killed in turn, and through proxies
 that lose the responses to commits. Every acknowledged row must then be in the table once, and no row twice.
 """
 import collections
+import functools
 import http.client
 import http.server
 import itertools
-import json
+import random
+import socket
 import subprocess
 import sys
 import threading
@@ -17,10 +19,20 @@ import pyarrow
 
 import engines
 
-WEED, IDENTITIES, PORTS, KILLS = sys.argv[1], sys.argv[2], json.loads(sys.argv[3]), int(sys.argv[4])
+WEED, IDENTITIES, KILLS = sys.argv[1], sys.argv[2], int(sys.argv[3])
 SCHEMA = pyarrow.schema([('id', pyarrow.int64())])
 acknowledged, lost_responses, errors = [], [], collections.Counter()
 row_ids, commits, is_done = itertools.count(), itertools.count(1), threading.Event()
+
+
+def is_free(port):
+    with socket.socket() as probe:
+        return probe.connect_ex(('127.0.0.1', port)) != 0
+
+
+# With their gRPC ports, these are below the ephemeral range, so no connection takes one while its server is down.
+free = (port for port in random.sample(range(12000, 22000), 1000) if is_free(port) and is_free(port + 10000))
+PORTS = [list(itertools.islice(free, 5)) for _ in range(3)]
 
 
 def start(index):
@@ -45,7 +57,11 @@ def await_until(what, condition):
 
 
 def await_ready(index):
-    await_until('server %d is ready' % index, lambda: urllib.request.urlopen('http://127.0.0.1:%d/readyz' % PORTS[index][3], timeout=10))
+    def is_ready():
+        if servers[index].poll() is not None:
+            sys.exit('server %d has exited:\n%s' % (index, open('server%d.log' % index).read()[-2000:]))
+        return urllib.request.urlopen('http://127.0.0.1:%d/readyz' % PORTS[index][3], timeout=10)
+    await_until('server %d is ready' % index, is_ready)
 
 
 def await_commits(count):
@@ -86,24 +102,27 @@ def proxy(port):
     return 'http://127.0.0.1:%d' % server.server_port
 
 
-def with_pyiceberg(uri, row):
-    engines.pyiceberg(uri).load_table('shop.orders').append(pyarrow.table({'id': [row]}, SCHEMA))
+def with_pyiceberg(uri):
+    catalog = engines.pyiceberg(uri)
+    return lambda row: catalog.load_table('shop.orders').append(pyarrow.table({'id': [row]}, SCHEMA))
 
 
-def with_duckdb(uri, row):
-    with engines.duck(uri) as connection:
-        connection.sql('INSERT INTO lake.shop.orders VALUES (%d)' % row)
+def with_duckdb(uri):
+    connection = engines.duck(uri)
+    return lambda row: connection.sql('INSERT INTO lake.shop.orders VALUES (%d)' % row)
 
 
-def write(append, uris):
+def write(connect, uris):
+    connect = functools.cache(connect)
     for uri in itertools.cycle(uris):
         row = next(row_ids)
         try:
-            append(uri, row)
+            connect(uri)(row)
             acknowledged.append(row)
         except Exception as error:
             errors[str(error)[:200]] += 1
-        if is_done.wait(0.2):
+        # Writers that never pause would mostly conflict.
+        if is_done.wait(random.uniform(0, 2)):
             return
 
 
@@ -115,8 +134,8 @@ try:
     engines.pyiceberg(direct).create_namespace('shop')
     engines.pyiceberg(direct).create_table('shop.orders', SCHEMA)
     proxies = [proxy(each[4]) for each in PORTS]
-    writers = [threading.Thread(target=write, args=(append, proxies[n:] + proxies[:n]), daemon=True)
-               for n, append in enumerate((with_pyiceberg, with_duckdb) * 2)]
+    writers = [threading.Thread(target=write, args=(connect, proxies[n:] + proxies[:n]), daemon=True)
+               for n, connect in enumerate((with_pyiceberg, with_duckdb) * 2)]
     for writer in writers:
         writer.start()
     for kill in range(KILLS):
@@ -126,6 +145,7 @@ try:
         await_commits(2)
         servers[kill % 3] = start(kill % 3)
         await_ready(kill % 3)
+        print('kill %d: %d rows acknowledged; errors: %s' % (kill + 1, len(acknowledged), errors.most_common(5)), flush=True)
     is_done.set()
     for writer in writers:
         writer.join(240)
