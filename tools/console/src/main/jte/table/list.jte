@@ -52,6 +52,9 @@
     `)
     @template.part.more(!next.isEmpty(), PageLinks.to("tables", "bucket", bucket, "namespace", namespace, "after", next))
   </section>
+  @if(snippets.isEmpty())
+    <p>The S3 gateway runs without the Iceberg catalog. Set <code>-s3.port.iceberg</code> to a free port to connect engines.</p>
+  @endif
   <div class="columns">
     @for(Map.Entry<String, String> snippet : snippets.entrySet())
       <section class="card snippet">

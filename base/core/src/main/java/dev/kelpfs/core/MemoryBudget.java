@@ -22,7 +22,7 @@ public enum MemoryBudget {
     MANIFESTS(Region.HEAP, 8),
     /** Files that are being decompressed for clients. */
     DECOMPRESSION(Region.HEAP, 3),
-    /** The bodies of requests to the table catalog. */
+    /** The bodies of requests to the table catalog, and the metadata that it is reading or writing. */
     CATALOG_BODIES(Region.HEAP, 16),
     /** Cached entries. */
     ENTRY_CACHE(Region.HEAP, 16, 1024),

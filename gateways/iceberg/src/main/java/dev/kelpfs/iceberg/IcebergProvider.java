@@ -1,6 +1,5 @@
 package dev.kelpfs.iceberg;
 
-import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.iceberg.access.Callers;
 import dev.kelpfs.iceberg.access.TableAccess;
@@ -27,7 +26,7 @@ public final class IcebergProvider implements TableService.Provider {
         Callers callers = new Callers(context);
         TableAccess access = new TableAccess(context);
         RestCatalog rest = new RestCatalog(context, callers, access, tables, new Views(context.catalog(), files));
-        S3TablesApi aws = new S3TablesApi(context.catalog(), callers, access, tables);
+        S3TablesApi aws = new S3TablesApi(context, callers, access, tables);
         Maintenance maintenance = new Maintenance(
                 context.catalog(),
                 tables,
@@ -36,13 +35,13 @@ public final class IcebergProvider implements TableService.Provider {
                 context.settings().maintenanceInterval());
         return new TableService() {
             @Override
-            public Response catalog(Request request) {
-                return rest.handle(request);
+            public Response catalog(RequestContext exchange) {
+                return rest.handle(exchange);
             }
 
             @Override
-            public Response s3Tables(Request request, RequestContext exchange) {
-                return aws.handle(request, exchange);
+            public Response s3Tables(RequestContext exchange) {
+                return aws.handle(exchange);
             }
 
             @Override

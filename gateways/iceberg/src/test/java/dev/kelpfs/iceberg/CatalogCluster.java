@@ -49,6 +49,8 @@ final class CatalogCluster implements AutoCloseable {
                "actions": ["Read:lake", "List:lake"]},
               {"name": "team", "credentials": [{"accessKey": "team", "secretKey": "secret"}],
                "actions": ["Admin:lake/team/*"]},
+              {"name": "clerk", "credentials": [{"accessKey": "clerk", "secretKey": "secret"}],
+               "actions": ["Read:lake", "Write:lake"]},
               {"name": "stranger", "credentials": [{"accessKey": "stranger", "secretKey": "secret"}],
                "actions": ["Admin:other"]}]}""";
 

@@ -4,6 +4,7 @@ import dev.kelpfs.core.json.JsonTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -12,7 +13,7 @@ import java.time.Duration;
 import tools.jackson.databind.node.ObjectNode;
 
 /** An HTTP response. */
-record Reply(int status, byte[] body, String errorType) {
+record Reply(int status, byte[] body, HttpHeaders headers) {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -20,15 +21,16 @@ record Reply(int status, byte[] body, String errorType) {
         try {
             HttpResponse<byte[]> response =
                     HTTP.send(request.timeout(Duration.ofMinutes(2)).build(), BodyHandlers.ofByteArray());
-            return new Reply(
-                    response.statusCode(),
-                    response.body(),
-                    response.headers().firstValue("x-amzn-ErrorType").orElse(""));
+            return new Reply(response.statusCode(), response.body(), response.headers());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    String errorType() {
+        return headers.firstValue("x-amzn-ErrorType").orElse("");
     }
 
     String text() {

@@ -1,12 +1,14 @@
 package dev.kelpfs.s3;
 
 import dev.kelpfs.core.PeriodicTask;
-import dev.kelpfs.core.tls.Tls;
+import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.HttpServerOptions;
 import dev.kelpfs.http.Request;
+import dev.kelpfs.http.Response;
 import dev.kelpfs.http.Routes;
 import dev.kelpfs.s3.table.TableGateway;
 import dev.kelpfs.serving.ServerBuilder;
+import dev.kelpfs.tables.TableCatalog;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -23,20 +25,28 @@ final class CatalogListener {
     /**
      * Adds the catalog's port to a gateway that is not listening yet.
      *
-     * @param tls the gateway's own certificate; empty to use the settings shared by all servers
+     * @param options what the port shares with that of the S3 API
      */
-    static void open(ServerBuilder server, S3Config config, TableGateway tables, Optional<Tls> tls) {
+    static void open(
+            ServerBuilder server, S3Config config, BlockingHandler catalog, UnaryOperator<HttpServerOptions> options) {
         if (config.get(S3Config.CATALOG_PORT).isEmpty()) return;
         S3Config.CatalogPort port = config.get(S3Config.CATALOG_PORT).get();
         Routes routes = Routes.builder()
                 .fallback(exchange -> {
                     config.get(S3Config.PROXIES).clean(exchange.request());
-                    exchange.offload(tables::catalog);
+                    exchange.offload(catalog);
                 })
                 .build();
-        UnaryOperator<HttpServerOptions> options = defaults -> tls.isPresent() ? defaults.withTls(tls) : defaults;
+
         if (port.isRequired()) server.http(PORT, port.port(), routes, options);
         else server.httpIfFree(PORT, port.port(), routes, options);
+    }
+
+    /** Adds the catalog's port, if it is bound, to the response to HeadBucket. */
+    static Response announce(ServerBuilder server, Response response) {
+        return server.hasPort(PORT)
+                ? response.header(TableCatalog.PORT_HEADER, Integer.toString(server.port(PORT)))
+                : response;
     }
 
     /** Returns whether a request arrived on the catalog's port of a gateway that is listening. */

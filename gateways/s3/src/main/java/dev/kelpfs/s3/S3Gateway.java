@@ -2,6 +2,7 @@ package dev.kelpfs.s3;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.kelpfs.filesystem.MemoryReads;
 import dev.kelpfs.filesystem.object.ObjectException;
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.Request;
@@ -13,6 +14,7 @@ import dev.kelpfs.s3.event.EventOrigin;
 import dev.kelpfs.s3.event.EventRule;
 import dev.kelpfs.s3.event.EventType;
 import dev.kelpfs.s3.limit.RequestLimits;
+import dev.kelpfs.s3.limit.UploadLimits;
 import dev.kelpfs.s3.monitoring.Monitor;
 import dev.kelpfs.s3.monitoring.RequestContext;
 import dev.kelpfs.s3.object.ImportHeaders;
@@ -48,6 +50,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The entry point for all requests: authenticates the caller, resolves the operation, checks permissions and invokes
@@ -114,12 +117,28 @@ final class S3Gateway implements BlockingHandler {
 
     @Override
     public Response handle(Request request) throws Exception {
+        if (TableGateway.isS3Tables(request)) return observeTables(request, services.tables::s3Tables);
         RequestContext exchange =
                 new RequestContext(request, services.ids.next().toString());
         if (!LongRunningRequests.mayRunLong(request)) return observe(request, exchange, EarlyResponse.NEVER);
         EarlyResponse early = EarlyResponse.possible();
         early.describe(head -> head.header(REQUEST_ID, exchange.id()));
         return services.longRequests.run(request, early, () -> observe(request, exchange, early));
+    }
+
+    /** Handles a request to the port of the Iceberg REST catalog. */
+    Response catalog(Request request) throws Exception {
+        return observeTables(request, services.tables::catalog);
+    }
+
+    /** Runs a handler without the request's caches, because a commit that has met a conflict must see the new state. */
+    private Response observeTables(Request request, Function<RequestContext, Response> handler) throws Exception {
+        MemoryReads.requireBlockingAllowed();
+        RequestContext exchange =
+                new RequestContext(request, services.ids.next().toString());
+        return services.monitor
+                .observe(exchange, () -> handler.apply(exchange), S3Errors::outcome)
+                .header(REQUEST_ID, exchange.id());
     }
 
     private Response observe(Request request, RequestContext exchange, EarlyResponse early) throws Exception {
@@ -138,7 +157,7 @@ final class S3Gateway implements BlockingHandler {
     }
 
     private Response handle(Request request, RequestContext exchange, EarlyResponse early) throws Exception {
-        if (TableGateway.isS3Tables(request)) return services.tables.s3Tables(request, exchange);
+
         Optional<String> website = services.websites.bucket(request);
         ObjectAddress address =
                 website.isPresent() ? new ObjectAddress(website.get(), "") : services.hosts.target(request);

@@ -42,6 +42,7 @@ import dev.kelpfs.s3.lifecycle.ExpirationHeader;
 import dev.kelpfs.s3.lifecycle.LifecycleHandlers;
 import dev.kelpfs.s3.lifecycle.LifecycleRun;
 import dev.kelpfs.s3.limit.RequestLimits;
+import dev.kelpfs.s3.limit.UploadLimits;
 import dev.kelpfs.s3.listing.ListingHandlers;
 import dev.kelpfs.s3.listing.VersionListing;
 import dev.kelpfs.s3.monitoring.AccessLogs;
@@ -245,6 +246,8 @@ public final class S3Server implements AutoCloseable {
         BucketSettings settings = new BucketSettings(tree);
         Topics topics = new Topics(files, identities, server.environment().clock());
         RequestLimits limits = RequestLimits.open(files);
+        UploadLimits uploads =
+                new UploadLimits(config.get(S3Config.CONCURRENT_UPLOAD_BYTES), config.get(S3Config.CONCURRENT_UPLOADS));
         Optional<AuditLog> audit = config.get(S3Config.AUDIT)
                 .map(auditSettings -> server.addComponent(AuditTargets.start(
                         auditSettings,
@@ -282,6 +285,7 @@ public final class S3Server implements AutoCloseable {
         NotificationStreams streams =
                 new NotificationStreams(settings, files, server.environment().ticker());
         handlers.put(S3Operation.LISTEN_BUCKET_NOTIFICATION, streams::listen);
+        handlers.put(S3Operation.HEAD_BUCKET, call -> CatalogListener.announce(server, buckets.head(call)));
         TableGateway tables = new TableGateway(new TableContext(
                 new TableCatalog(
                         files,
@@ -293,6 +297,8 @@ public final class S3Server implements AutoCloseable {
                 identities,
                 authenticator,
                 access,
+                limits,
+                uploads,
                 request -> S3Gateway.isOpen(identities, server.access(), request),
                 request -> CatalogListener.s3Endpoint(server, config, request),
                 config.get(S3Config.CATALOG).resolve(config.get(S3Config.TABLE_BUCKETS)),
@@ -300,7 +306,7 @@ public final class S3Server implements AutoCloseable {
         S3Gateway.Services services = new S3Gateway.Services(
                 config.get(S3Config.HOSTS),
                 limits,
-                new UploadLimits(config),
+                uploads,
                 new LongRunningRequests(
                         config.get(S3Config.KEEP_ALIVE_INTERVAL),
                         new S3Errors(server.requestIds(), config.get(S3Config.HOSTS))),
@@ -326,7 +332,12 @@ public final class S3Server implements AutoCloseable {
         for (String bucket : config.get(S3Config.BUCKETS)) buckets.createIfMissing(bucket);
         for (String bucket : config.get(S3Config.TABLE_BUCKETS)) tables.createIfMissing(bucket);
         CatalogListener.startMaintenance(server, config, tables);
-        listen(server, config, tables, new RequestObserver(server.requestIds(), limits, accessLogs), routes.build());
+        listen(
+                server,
+                config,
+                gateway::catalog,
+                new RequestObserver(server.requestIds(), limits, accessLogs),
+                routes.build());
         // Added last so that the notification streams close before the listeners, which wait for open responses.
         server.addComponent(streams);
         // Must follow listen(), which determines the server's address.
@@ -389,18 +400,19 @@ public final class S3Server implements AutoCloseable {
     }
 
     private static void listen(
-            ServerBuilder server, S3Config config, TableGateway tables, RequestObserver observer, Routes routes)
+            ServerBuilder server, S3Config config, BlockingHandler catalog, RequestObserver observer, Routes routes)
             throws IOException {
         Optional<S3Config.Https> https = config.get(S3Config.HTTPS);
         HttpTimeouts timeouts = HttpTimeouts.defaults().withIdle(config.get(S3Config.IDLE_TIMEOUT));
-        UnaryOperator<HttpServerOptions> common = options -> options.withTimeouts(timeouts)
+        UnaryOperator<HttpServerOptions> observed =
+                options -> options.withTimeouts(timeouts).withObserver(observer);
+        UnaryOperator<HttpServerOptions> common = options -> observed.apply(options)
                 .withErrors(new S3Errors(server.requestIds(), config.get(S3Config.HOSTS)))
-                .withObserver(observer)
                 // Allow all origins: mutations require a signature, so they are not vulnerable to CSRF.
                 .withAllowedOrigins(origin -> true);
         if (https.isEmpty()) {
             server.http(routes, common);
-            CatalogListener.open(server, config, tables, Optional.empty());
+            CatalogListener.open(server, config, catalog, observed);
         } else {
             Optional<Tls> tls = server.addComponent(CertificateRefresh.start(
                             https.get().settings(), "s3", server.environment().ticker()))
@@ -409,7 +421,8 @@ public final class S3Server implements AutoCloseable {
                     options -> common.apply(options).withTls(tls);
             if (https.get().port() != 0) server.http("https", https.get().port(), routes, secure);
             server.http(routes, https.get().port() == 0 ? secure : common);
-            CatalogListener.open(server, config, tables, tls);
+            CatalogListener.open(
+                    server, config, catalog, options -> observed.apply(options).withTls(tls));
         }
         server.listen();
     }
@@ -516,7 +529,6 @@ public final class S3Server implements AutoCloseable {
                 entry(S3Operation.LIST_BUCKETS, buckets::list),
                 entry(S3Operation.CREATE_BUCKET, buckets::create),
                 entry(S3Operation.DELETE_BUCKET, buckets::delete),
-                entry(S3Operation.HEAD_BUCKET, buckets::head),
                 entry(S3Operation.GET_BUCKET_LOCATION, buckets::location),
                 entry(S3Operation.LIST_OBJECTS, listings::list),
                 entry(S3Operation.LIST_OBJECTS_V2, listings::listV2),

@@ -77,7 +77,8 @@ public sealed class CatalogEntry permits TableEntry {
         return json(MAINTENANCE_STATUS);
     }
 
-    final Entry entry() {
+    /** Returns the directory as it is stored. */
+    public final Entry entry() {
         return entry;
     }
 

@@ -36,6 +36,9 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>Source: docs/design/tables.md, Entries.
  */
 public final class TableCatalog {
+    /** The header in which a gateway reports the port of its Iceberg REST catalog, in response to HeadBucket. */
+    public static final String PORT_HEADER = "Kelp-Catalog-Port";
+
     /** The limit for listing everything. */
     public static final int ALL = Integer.MAX_VALUE;
 

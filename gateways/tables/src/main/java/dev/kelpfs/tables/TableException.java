@@ -21,6 +21,8 @@ public final class TableException extends RuntimeException implements Rejection 
         NOT_EMPTY,
         /** The table has changed since the caller read it. */
         CONFLICT,
+        /** The gateway is at one of its limits, and the request can be repeated. */
+        THROTTLED,
         UNSUPPORTED;
 
         public TableException failure(String message) {

@@ -41,8 +41,8 @@ public final class ConsoleConfig extends ServerConfig<ConsoleConfig> {
             Flag.text("s3.url", "", "public URL of the S3 gateway for links, such as https://s3.example.com"),
             ConsoleConfig::gatewayUrl);
 
-    /** The port of the gateways' Iceberg REST catalog, for connection snippets; 0 if they have none. */
-    public static final Setting<Integer> CATALOG_PORT = TABLE.value(8181);
+    /** The port of the Iceberg REST catalog in connection snippets; 0 for no snippets, and empty to ask the S3 gateway. */
+    public static final Setting<Optional<Integer>> CATALOG_PORT = TABLE.value(Optional.empty());
 
     /** Has no trailing slash. */
     public static final Setting<String> URL_PREFIX = TABLE.flag(

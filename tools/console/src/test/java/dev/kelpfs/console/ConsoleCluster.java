@@ -97,7 +97,11 @@ final class ConsoleCluster implements AutoCloseable {
         metrics.add(health);
         filer = cluster.filer().server();
         files = cluster.files();
-        gateway = S3Server.start(new S3Config(LOOPBACK, Identities.NONE), files, environment());
+        gateway = S3Server.start(
+                new S3Config(LOOPBACK, Identities.NONE)
+                        .with(S3Config.CATALOG_PORT, Optional.of(new S3Config.CatalogPort(0, true))),
+                files,
+                environment());
         cluster.add(_ -> gateway.server(), runtime::environment);
         firstKey = gateway.firstKey().orElseThrow();
         console = startConsole(UnaryOperator.identity());

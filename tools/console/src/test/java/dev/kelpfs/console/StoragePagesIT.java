@@ -19,6 +19,7 @@ import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.local.LocalFileTree;
 import dev.kelpfs.identity.ldap.LdapDirectory;
 import dev.kelpfs.identity.ldap.LdapSection;
+import dev.kelpfs.s3.S3Server;
 import dev.kelpfs.serving.RecoveryCallers;
 import dev.kelpfs.serving.SecuritySettings;
 import dev.kelpfs.serving.TokenSettings;
@@ -132,7 +133,10 @@ class StoragePagesIT {
                         new TablePointers.Attribution("id", "admin", true, Map.of()))));
 
         assertThat(text(browser.open("tables")))
-                .contains("orders Table 1", "iceberg.rest-catalog.uri=http://127.0.0.1:8181");
+                .contains(
+                        "orders Table 1",
+                        "iceberg.rest-catalog.uri=http://127.0.0.1:"
+                                + S3Server.catalogPort(cluster.gateway.server()).orElseThrow());
         assertThat(text(browser.open("table?bucket=lake&namespace=shop&name=orders")))
                 .contains("price long yes", "4711 (current)", "append 12")
                 .doesNotContain("dropped");

@@ -13,9 +13,13 @@ import dev.kelpfs.identity.Identity;
 import dev.kelpfs.identity.protocol.IamException;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import dev.kelpfs.identity.stored.StoredIdentities.SignedSession;
+import dev.kelpfs.s3.monitoring.RequestContext;
+import dev.kelpfs.s3.operation.RequestDocument;
+import dev.kelpfs.s3.operation.S3Operation;
 import dev.kelpfs.s3.protocol.QueryParameters;
 import dev.kelpfs.s3.protocol.S3Exception;
 import dev.kelpfs.s3.signature.Authenticator.ServiceSender;
+import dev.kelpfs.s3.signature.Payload;
 import dev.kelpfs.s3.table.TableContext;
 import dev.kelpfs.tables.TableException;
 import dev.kelpfs.tables.TableException.Reason;
@@ -38,6 +42,7 @@ public final class Callers {
     /** The claim that tells the sessions of OAuth2 tokens, which can be renewed, from all others. */
     static final String OAUTH_CLAIM = "kelp:oauth";
 
+    private static final String TOKEN_CALL = "iceberg:POST oauth/tokens";
     private static final String EXCHANGE = "urn:ietf:params:oauth:grant-type:token-exchange";
     private static final Set<String> SERVICES = Set.of("s3tables", "execute-api");
 
@@ -81,13 +86,18 @@ public final class Callers {
     }
 
     /** Handles a request for a token. */
-    public Response issueToken(Request request, byte[] body) throws IOException {
+    public Response issueToken(RequestContext exchange, byte[] body) throws IOException {
+        Request request = exchange.request();
+        exchange.call(TOKEN_CALL, Optional.empty());
         context.objects().files().refreshCaches();
         Query form = Query.parse(new String(body, StandardCharsets.UTF_8));
         String grant = form.first("grant_type").orElse("");
         if (!grant.equals("client_credentials") && !grant.equals(EXCHANGE))
             return error(
-                    400, "unsupported_grant_type", "Expected client_credentials or " + EXCHANGE + ", got " + grant);
+                    exchange,
+                    400,
+                    "unsupported_grant_type",
+                    "Expected client_credentials or " + EXCHANGE + ", got " + grant);
         Caller caller;
         try {
             boolean hasKey =
@@ -96,8 +106,9 @@ public final class Callers {
                     ? client(request, form)
                     : bearer(request, form.first("subject_token").orElse(""));
         } catch (TableException e) {
-            return error(401, "invalid_client", String.valueOf(e.getMessage()));
+            return error(exchange, 401, "invalid_client", String.valueOf(e.getMessage()));
         }
+        exchange.call(TOKEN_CALL, Optional.of(caller.identity()));
         long now = context.clock().instant().getEpochSecond();
         long seconds = context.settings().credentialLifetime().toSeconds();
         SignedSession signed = identities.sign(caller.session().toBuilder()
@@ -105,7 +116,7 @@ public final class Callers {
                 .setIssued(issued(caller.session(), now))
                 .setExpires(now + seconds));
         Optional<String> proof = proof(caller.session(), signed.key());
-        if (proof.isEmpty()) return error(401, "invalid_client", "The access key has been deleted");
+        if (proof.isEmpty()) return error(exchange, 401, "invalid_client", "The access key has been deleted");
         return Response.json(
                         200,
                         JsonObject.of(json -> json.put("access_token", signed.token() + "." + proof.get())
@@ -123,7 +134,8 @@ public final class Callers {
         return parent.getIssued() == 0 ? now : parent.getIssued();
     }
 
-    private static Response error(int status, String code, String description) {
+    private static Response error(RequestContext exchange, int status, String code, String description) {
+        exchange.rejected(code);
         return Response.json(
                 status, JsonObject.of(json -> json.put("error", code).put("error_description", description)));
     }
@@ -186,7 +198,14 @@ public final class Callers {
                 identity,
                 session,
                 key -> CallerKeys.of(identity, false, key)
-                        .orElseGet(() -> context.access().values(request, key)));
+                        .orElseGet(() -> context.access().values(request, key)),
+                context.access()
+                        .of(
+                                request,
+                                QueryParameters.parse(""),
+                                new RequestDocument(request, Payload.UNSIGNED, S3Operation.GET_OBJECT),
+                                identity,
+                                false));
     }
 
     private static IamSession session(Identity user, String accessKeyId) {

@@ -2,11 +2,13 @@ package dev.kelpfs.iceberg.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.kelpfs.core.Caches;
+import dev.kelpfs.iceberg.table.Author;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.identity.Identity;
 import dev.kelpfs.identity.policy.Policy;
 import dev.kelpfs.identity.policy.Policy.Decision;
 import dev.kelpfs.identity.policy.PolicyRequest;
+import dev.kelpfs.s3.operation.S3Operation;
 import dev.kelpfs.s3.table.TableContext;
 import dev.kelpfs.tables.CatalogEntry;
 import dev.kelpfs.tables.NamespaceName;
@@ -61,7 +63,7 @@ public final class TableAccess {
     }
 
     /** One caller's permissions in one table bucket, for the duration of a request. */
-    public final class InBucket {
+    public final class InBucket implements Author {
         private final Caller caller;
         private final String bucket;
         private final String owner;
@@ -80,6 +82,17 @@ public final class TableAccess {
 
         public String bucket() {
             return bucket;
+        }
+
+        @Override
+        public String account() {
+            return caller.account();
+        }
+
+        @Override
+        public void requireRead(String key) throws IOException {
+            if (caller.objects().allow(S3Operation.GET_OBJECT, bucket, key)) return;
+            throw denied(S3Operation.GET_OBJECT.policyAction(), "arn:aws:s3:::" + bucket + "/" + key);
         }
 
         /** Returns the full ARN of the bucket or one of its tables. */
@@ -124,6 +137,7 @@ public final class TableAccess {
          * Requires what it takes to give a table or view a directory. The catalog reads and deletes the files in it, which may be
          * those of a dropped table, so the directory of another namespace needs the permission to create tables there.
          */
+        @Override
         public void requireLocation(TableName table, String key) {
             if (TableLocations.isInNamespace(key, table.namespace())) return;
             require(TableAction.CREATE_TABLE, NamespaceName.parse(bucket, key.substring(0, key.indexOf('/'))));
@@ -136,9 +150,13 @@ public final class TableAccess {
         }
 
         private TableException denied(TableAction action, TableArn resource) {
+            return denied(action.toString(), arn(resource));
+        }
+
+        private TableException denied(String action, String arn) {
             return Reason.FORBIDDEN.failure(
                     "User: " + caller.identity().principal().arn() + " is not authorized to perform: " + action
-                            + " on resource: " + arn(resource));
+                            + " on resource: " + arn);
         }
 
         private boolean decide(

@@ -5,7 +5,6 @@ import static dev.kelpfs.iceberg.aws.AwsCall.object;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.iceberg.access.TableAccess;
 import dev.kelpfs.iceberg.access.TableAction;
-import dev.kelpfs.iceberg.table.Author;
 import dev.kelpfs.iceberg.table.LoadedTable;
 import dev.kelpfs.iceberg.table.TableDefinition;
 import dev.kelpfs.iceberg.table.Tables;
@@ -50,13 +49,9 @@ record TableOperations(TableCatalog catalog, Tables tables) {
         JsonNode definition = call.body().path("metadata").path("iceberg");
         TableEntry entry = definition.isMissingNode()
                 ? catalog.pointers().declare(name, call.caller().account(), definition, call.tags())
-                : tables.create(name, TableDefinition.parse(definition), author(access), call.tags())
+                : tables.create(name, TableDefinition.parse(definition), access, call.tags())
                         .entry();
         return object().put("tableARN", access.arn(TableArn.of(name))).put("versionToken", entry.versionToken());
-    }
-
-    private static Author author(TableAccess.InBucket access) {
-        return new Author(access.caller().account(), access::requireLocation);
     }
 
     /** Lists the tables of one namespace or of all. A token is the last table's namespace and name. */
@@ -127,7 +122,7 @@ record TableOperations(TableCatalog catalog, Tables tables) {
     private JsonNode putLocation(AwsCall call) throws IOException {
         TableAccess.InBucket access = call.require(TableAction.UPDATE_TABLE_METADATA_LOCATION);
         TableEntry table = tables.moveTo(
-                        call.table(), call.required("versionToken"), call.required("metadataLocation"), author(access))
+                        call.table(), call.required("versionToken"), call.required("metadataLocation"), access)
                 .entry();
         return object().put("name", table.name())
                 .put("tableARN", access.arn(TableArn.of(table.id())))

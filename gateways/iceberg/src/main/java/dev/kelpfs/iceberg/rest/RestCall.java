@@ -84,7 +84,7 @@ record RestCall(Request request, byte[] body, Map<String, String> variables, Tab
     }
 
     Author author() {
-        return new Author(account(), access::requireLocation);
+        return access;
     }
 
     NamespaceName namespace() {

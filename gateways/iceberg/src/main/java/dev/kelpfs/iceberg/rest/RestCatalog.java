@@ -1,6 +1,5 @@
 package dev.kelpfs.iceberg.rest;
 
-import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.iceberg.access.Caller;
@@ -9,12 +8,15 @@ import dev.kelpfs.iceberg.access.TableAccess;
 import dev.kelpfs.iceberg.access.TableAction;
 import dev.kelpfs.iceberg.access.VendedCredentials;
 import dev.kelpfs.iceberg.rest.RestCall.Handler;
+import dev.kelpfs.iceberg.route.Admission;
 import dev.kelpfs.iceberg.route.Failure;
-import dev.kelpfs.iceberg.route.RequestBody;
+import dev.kelpfs.iceberg.route.Failure.ErrorType;
 import dev.kelpfs.iceberg.route.Router;
 import dev.kelpfs.iceberg.table.Tables;
 import dev.kelpfs.iceberg.table.Views;
+import dev.kelpfs.s3.monitoring.RequestContext;
 import dev.kelpfs.s3.table.TableContext;
+import dev.kelpfs.tables.CatalogEntry;
 import dev.kelpfs.tables.TableArn;
 import dev.kelpfs.tables.TableException.Reason;
 import dev.kelpfs.tables.TableKind;
@@ -35,13 +37,18 @@ import tools.jackson.databind.node.ObjectNode;
 public final class RestCatalog {
     private static final String PREFIX = "/v1/{prefix}/";
 
+    private final Admission admission;
     private final Callers callers;
     private final TableAccess access;
     private final String defaultBucket;
-    private final Router<Handler> router = new Router<>();
+    private final Router<Route> router = new Router<>();
     private final List<String> endpoints;
 
+    /** A handler and its name in logs. */
+    private record Route(String name, Handler handler) {}
+
     public RestCatalog(TableContext context, Callers callers, TableAccess access, Tables tables, Views views) {
+        this.admission = new Admission(context);
         this.callers = callers;
         this.access = access;
         this.defaultBucket = context.settings().defaultBucket();
@@ -51,30 +58,46 @@ public final class RestCatalog {
         new TableRoutes(tables, new VendedCredentials(context)).addTo(add);
         new ViewRoutes(views).addTo(add);
         for (TableKind kind : TableKind.values()) new NameRoutes(context.catalog(), tables, kind).addTo(add);
-        routes.forEach(router::add);
-        routes.forEach((route, handler) -> router.add(route.replace(PREFIX, "/v1/"), handler));
-        router.add("GET /v1/config", this::config);
+        routes.forEach((route, handler) -> router.add(route, named(route, handler)));
+        routes.forEach((route, handler) -> router.add(route.replace(PREFIX, "/v1/"), named(route, handler)));
+        router.add("GET /v1/config", new Route("iceberg:GET config", this::config));
         this.endpoints = List.copyOf(routes.keySet());
     }
 
-    public Response handle(Request request) {
-        try (RequestBody held = new RequestBody()) {
-            byte[] body = held.read(new BodyInputStream(request.body()));
-            if (request.method().equals(HttpMethod.POST) && request.rawPath().equals("/v1/oauth/tokens"))
-                return callers.issueToken(request, body);
-            Caller caller = callers.authenticate(request, body);
-            Router.Match<Handler> route = router.find(request)
-                    .orElseThrow(() -> Reason.UNSUPPORTED.failure(
-                            request.method() + " " + request.rawPath() + " is not supported"));
-            String warehouse = Optional.ofNullable(route.variables().get("prefix"))
-                    .or(() -> request.parameter("warehouse").filter(name -> !name.isEmpty()))
-                    .orElse(defaultBucket);
-            return route.handler()
-                    .handle(new RestCall(
-                            request, body, route.variables(), access.in(caller, TableArn.bucketOf(warehouse))));
-        } catch (IOException | RuntimeException e) {
-            return error(request, Failure.of(request, e));
+    private static Route named(String route, Handler handler) {
+        return new Route("iceberg:" + route.replace(PREFIX, ""), handler);
+    }
+
+    public Response handle(RequestContext exchange) {
+        try {
+            return admission.withBody(exchange.request(), body -> handle(exchange, body));
+        } catch (Exception e) {
+            Failure failure = Failure.of(exchange.request(), e);
+            ErrorType error = errorType(exchange.request(), failure);
+            exchange.rejected(error.name());
+            Response response = error(error.status(), error.name(), failure.message());
+            // Clients repeat a change only if the response has this header.
+            if (failure.reason().equals(Optional.of(Reason.THROTTLED))) response.header("Retry-After", "1");
+            return error.status() == 401 ? response.header("WWW-Authenticate", "Bearer") : response;
         }
+    }
+
+    private Response handle(RequestContext exchange, byte[] body) throws IOException {
+        Request request = exchange.request();
+        if (request.method().equals(HttpMethod.POST) && request.rawPath().equals("/v1/oauth/tokens"))
+            return callers.issueToken(exchange, body);
+        Caller caller = callers.authenticate(request, body);
+        Router.Match<Route> route = router.find(request)
+                .orElseThrow(() ->
+                        Reason.UNSUPPORTED.failure(request.method() + " " + request.rawPath() + " is not supported"));
+        exchange.call(route.handler().name(), Optional.of(caller.identity()));
+        String warehouse = Optional.ofNullable(route.variables().get("prefix"))
+                .or(() -> request.parameter("warehouse").filter(name -> !name.isEmpty()))
+                .orElse(defaultBucket);
+        CatalogEntry bucket = admission.enter(exchange, TableArn.bucketOf(warehouse));
+        return route.handler()
+                .handler()
+                .handle(new RestCall(request, body, route.variables(), access.in(caller, bucket)));
     }
 
     private Response config(RestCall call) {
@@ -86,28 +109,27 @@ public final class RestCatalog {
         return RestCall.ok(config.set("endpoints", RestCall.array(endpoints)));
     }
 
-    private static Response error(Request request, Failure failure) {
-        String message = failure.message();
+    private static ErrorType errorType(Request request, Failure failure) {
         if (failure.reason().isEmpty()) {
             boolean isRead = request.isRead();
             return failure.isTransient()
-                    ? error(503, isRead ? "ServiceUnavailableException" : "CommitStateUnknownException", message)
-                    : error(500, isRead ? "ServiceFailureException" : "CommitStateUnknownException", message);
+                    ? new ErrorType(503, isRead ? "ServiceUnavailableException" : "CommitStateUnknownException")
+                    : new ErrorType(500, isRead ? "ServiceFailureException" : "CommitStateUnknownException");
         }
         return switch (failure.reason().get()) {
-            case INVALID -> error(400, "BadRequestException", message);
-            case UNAUTHENTICATED ->
-                error(401, "NotAuthorizedException", message).header("WWW-Authenticate", "Bearer");
-            case FORBIDDEN -> error(403, "ForbiddenException", message);
-            case NO_BUCKET -> error(404, "NoSuchWarehouseException", message);
-            case NO_NAMESPACE -> error(404, "NoSuchNamespaceException", message);
-            case NO_TABLE -> error(404, "NoSuchTableException", message);
-            case NO_VIEW -> error(404, "NoSuchViewException", message);
-            case NOT_FOUND -> error(404, "NotFoundException", message);
-            case UNSUPPORTED -> error(406, "UnsupportedOperationException", message);
-            case ALREADY_EXISTS -> error(409, "AlreadyExistsException", message);
-            case NOT_EMPTY -> error(409, "NamespaceNotEmptyException", message);
-            case CONFLICT -> error(409, "CommitFailedException", message);
+            case INVALID -> new ErrorType(400, "BadRequestException");
+            case UNAUTHENTICATED -> new ErrorType(401, "NotAuthorizedException");
+            case FORBIDDEN -> new ErrorType(403, "ForbiddenException");
+            case NO_BUCKET -> new ErrorType(404, "NoSuchWarehouseException");
+            case NO_NAMESPACE -> new ErrorType(404, "NoSuchNamespaceException");
+            case NO_TABLE -> new ErrorType(404, "NoSuchTableException");
+            case NO_VIEW -> new ErrorType(404, "NoSuchViewException");
+            case NOT_FOUND -> new ErrorType(404, "NotFoundException");
+            case UNSUPPORTED -> new ErrorType(406, "UnsupportedOperationException");
+            case ALREADY_EXISTS -> new ErrorType(409, "AlreadyExistsException");
+            case NOT_EMPTY -> new ErrorType(409, "NamespaceNotEmptyException");
+            case CONFLICT -> new ErrorType(409, "CommitFailedException");
+            case THROTTLED -> new ErrorType(503, "SlowDownException");
         };
     }
 

@@ -6,6 +6,8 @@ import dev.kelpfs.filesystem.object.ObjectException;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.RequestBodyException;
+import dev.kelpfs.s3.protocol.S3Error;
+import dev.kelpfs.s3.protocol.S3Exception;
 import dev.kelpfs.tables.TableException;
 import dev.kelpfs.tables.TableException.Reason;
 import java.io.IOException;
@@ -22,6 +24,9 @@ import org.slf4j.LoggerFactory;
 public record Failure(Optional<Reason> reason, boolean isTransient, String message) {
     private static final Logger LOG = LoggerFactory.getLogger(Failure.class);
 
+    /** How a protocol reports a failure. */
+    public record ErrorType(int status, String name) {}
+
     /** Classifies an exception, and logs it unless it is a rejection. */
     public static Failure of(Request request, Exception thrown) {
         String message = String.valueOf(thrown.getMessage());
@@ -31,6 +36,7 @@ public record Failure(Optional<Reason> reason, boolean isTransient, String messa
             case RequestBodyException e -> rejected(Reason.INVALID, message);
             case ObjectException e
             when e.error() == ObjectError.QUOTA_EXCEEDED -> rejected(Reason.FORBIDDEN, e.reason());
+            case S3Exception e when e.error() == S3Error.SLOW_DOWN -> rejected(Reason.THROTTLED, e.reason());
             case HttpException e when e.status() == 403 -> rejected(Reason.FORBIDDEN, e.reason());
             case HttpException e when e.status() < 500 -> rejected(Reason.INVALID, e.reason());
             case HttpException e -> new Failure(Optional.empty(), true, e.reason());

@@ -2,22 +2,37 @@ package dev.kelpfs.iceberg.table;
 
 import dev.kelpfs.tables.TableEntry;
 import dev.kelpfs.tables.TableName;
+import java.io.IOException;
 import java.util.List;
-import java.util.function.BiConsumer;
 
-/**
- * Who changes a table or view.
- *
- * @param account the id of the account that owns what it creates
- * @param locationCheck throws unless it may give a table the directory with this key
- */
-public record Author(String account, BiConsumer<TableName, String> locationCheck) {
-    /** Returns the author of the changes that the catalog makes on its own. */
-    static Author catalog(TableEntry table) {
-        return new Author(table.owner(), (_, _) -> {});
+/** Who changes a table or view. The catalog reaches files with its own permissions, so it must check the author's. */
+public interface Author {
+    /** Returns the id of the account that owns what it creates. */
+    String account();
+
+    /** Throws unless it may give a table the directory with this key. */
+    void requireLocation(TableName table, String key);
+
+    /** Throws unless it may read the object with this key in the table's bucket, whether or not that exists. */
+    void requireRead(String key) throws IOException;
+
+    default void requireLocations(TableName table, List<String> keys) {
+        keys.forEach(key -> requireLocation(table, key));
     }
 
-    void requireLocations(TableName table, List<String> keys) {
-        keys.forEach(key -> locationCheck.accept(table, key));
+    /** Returns the author of the changes that the catalog makes on its own. */
+    static Author catalog(TableEntry table) {
+        return new Author() {
+            @Override
+            public String account() {
+                return table.owner();
+            }
+
+            @Override
+            public void requireLocation(TableName name, String key) {}
+
+            @Override
+            public void requireRead(String key) {}
+        };
     }
 }

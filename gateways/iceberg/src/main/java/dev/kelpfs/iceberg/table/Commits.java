@@ -106,10 +106,10 @@ record Commits(TableCatalog catalog, MetadataFiles files, ProtectedFiles protect
                 && draft.entry.flatMap(TableEntry::protectionId).isEmpty())
             protection.protectAll(bucket, placement, draft.base.get(), mark);
         if (draft.base.isEmpty() && draft.isWritten()) {
-            protection.protectAll(bucket, placement, next, mark);
+            protection.as(author).protectAll(bucket, placement, next, mark);
         } else {
-            added.addAll(protection.added(bucket, placement, draft.base, next));
-            protection.protectStatistics(bucket, placement, draft.base, next, mark);
+            added.addAll(protection.as(author).added(bucket, placement, draft.base, next));
+            protection.as(author).protectStatistics(bucket, placement, draft.base, next, mark);
         }
         byte[] json = LoadedTable.toJson(next);
         String url = draft.isWritten()

@@ -35,14 +35,32 @@ public final class MetadataFiles {
 
     private final TableContext context;
     private final ObjectWriter writer;
+    private final Optional<Author> reader;
 
     public MetadataFiles(TableContext context) {
+        this(context, Optional.empty());
+    }
+
+    private MetadataFiles(TableContext context, Optional<Author> reader) {
         this.context = context;
+        this.reader = reader;
         this.writer = new ObjectWriter(context.objects(), context.clock());
+    }
+
+    /** Returns a view that opens only the files that an author may read. Every URL that a client names must go through one. */
+    MetadataFiles as(Author author) {
+        return new MetadataFiles(context, Optional.of(author));
+    }
+
+    /** Checks that the file at a URL may be read, if it is in the bucket. */
+    void requireRead(String bucket, String url) throws IOException {
+        Optional<String> key = TableLocations.keyOf(bucket, url);
+        if (key.isPresent() && reader.isPresent()) reader.get().requireRead(key.get());
     }
 
     /** Opens the file at a URL, or returns empty if the bucket has no such file. */
     Optional<InputStream> open(String bucket, String url) throws IOException {
+        requireRead(bucket, url);
         Optional<String> key = TableLocations.keyOf(bucket, url);
         if (key.isEmpty()) return Optional.empty();
         Optional<Entry> found = context.catalog().files(bucket).find(key.get());
@@ -66,21 +84,22 @@ public final class MetadataFiles {
      */
     <T> T read(String bucket, String url, BiFunction<String, String, T> parser) throws IOException {
         boolean isCompressed = TableLocations.isCompressed(url);
-        byte[] json;
-        try (InputStream stored = open(bucket, url)
+        try (HeldMemory held = new HeldMemory();
+                InputStream stored = open(bucket, url)
                         .orElseThrow(() ->
                                 Reason.NOT_FOUND.failure("Location does not exist in bucket " + bucket + ": " + url));
                 InputStream in = isCompressed ? new GZIPInputStream(stored) : stored) {
-            json = in.readNBytes(MAX_JSON_BYTES + 1);
+            return parse(url, held.read(in, MAX_JSON_BYTES, "Invalid metadata file " + url + ": it"), parser);
         } catch (ZipException e) {
             throw Reason.INVALID.failure("Invalid metadata file " + url + ": " + e.getMessage());
         }
-        if (json.length > MAX_JSON_BYTES)
-            throw Reason.INVALID.failure("Invalid metadata file " + url + ": it exceeds " + MAX_JSON_BYTES + " bytes");
+    }
+
+    private static <T> T parse(String url, byte[] json, BiFunction<String, String, T> parser) {
         try {
             return parser.apply(url, new String(json, StandardCharsets.UTF_8));
         } catch (RuntimeException e) {
-            // The parser quotes the file, which the caller may have no permission to read.
+            // The parser quotes the file.
             LOG.debug("failed to parse {}", url, e);
             throw Reason.INVALID.failure("Invalid metadata file " + url + ": expected Iceberg metadata in JSON");
         }

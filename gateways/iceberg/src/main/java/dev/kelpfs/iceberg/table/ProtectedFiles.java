@@ -26,6 +26,11 @@ import org.apache.iceberg.TableProperties;
 record ProtectedFiles(TableCatalog catalog, MetadataFiles files) {
     private static final int BATCH_SIZE = 1000;
 
+    /** Returns a view that rejects files that an author may not read, which it could otherwise get at through a table. */
+    ProtectedFiles as(Author author) {
+        return new ProtectedFiles(catalog, files.as(author));
+    }
+
     /**
      * Returns the keys of the files that the new snapshots of a version add.
      *
@@ -39,8 +44,10 @@ record ProtectedFiles(TableCatalog catalog, MetadataFiles files) {
                 base.map(old -> References.snapshotsOnlyIn(next, old)).orElseGet(next::snapshots)) {
             if (snapshot.manifestListLocation() != null) placement.requireKey(bucket, snapshot.manifestListLocation());
             Snapshot parent = snapshot.parentId() == null ? null : next.snapshot(snapshot.parentId());
-            for (String url : references.added(snapshot, parent))
+            for (String url : references.added(snapshot, parent)) {
+                files.requireRead(bucket, url);
                 placement.keyOf(bucket, url).ifPresent(keys::add);
+            }
         }
         return new ArrayList<>(keys);
     }
@@ -51,6 +58,7 @@ record ProtectedFiles(TableCatalog catalog, MetadataFiles files) {
             throws IOException {
         Set<String> urls = References.statistics(next);
         base.ifPresent(old -> urls.removeAll(References.statistics(old)));
+        for (String url : urls) files.requireRead(bucket, url);
         catalog.files(bucket).protect(keys(bucket, placement, urls), mark, false);
     }
 
@@ -144,6 +152,7 @@ record ProtectedFiles(TableCatalog catalog, MetadataFiles files) {
     private void inBatches(String bucket, Placement placement, TableMetadata table, Batch batch) throws IOException {
         List<String> keys = new ArrayList<>();
         new References(files, bucket, false).all(table, url -> {
+            files.requireRead(bucket, url);
             placement.keyOf(bucket, url).ifPresent(keys::add);
             if (keys.size() < BATCH_SIZE) return;
             batch.apply(keys);

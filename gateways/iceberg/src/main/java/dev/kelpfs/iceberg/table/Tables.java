@@ -28,7 +28,7 @@ import org.apache.iceberg.TableMetadataParser;
  */
 public final class Tables {
     /** Counts the JSON only. The parsed metadata takes a few times as much. */
-    private static final int MAX_CACHED_BYTES = 16 << 20;
+    private static final int MAX_CACHED_BYTES = Math.min(16 << 20, HeldMemory.BUDGET_BYTES / 2);
 
     private static final int MAX_TABLES_PER_COMMIT = 100;
 
@@ -74,7 +74,7 @@ public final class Tables {
             return new LoadedTable(entry, cached.metadata(), cached.json());
         TableMetadata metadata;
         try {
-            metadata = read(entry.id().bucket(), entry.metadataLocation());
+            metadata = read(files, entry.id().bucket(), entry.metadataLocation());
         } catch (TableException e) {
             // Later commits may have deleted the file.
             boolean isCurrent =
@@ -86,7 +86,7 @@ public final class Tables {
         return table;
     }
 
-    private TableMetadata read(String bucket, String url) throws IOException {
+    private static TableMetadata read(MetadataFiles files, String bucket, String url) throws IOException {
         return TableChange.requireSupported(files.read(bucket, url, TableMetadataParser::fromJson));
     }
 
@@ -125,7 +125,8 @@ public final class Tables {
             Optional<TableEntry> entry = catalog.find(name)
                     .filter(found -> overwrites && found.kind() == TableKind.TABLE && found.isIceberg());
             if (entry.isEmpty()) catalog.requireAbsent(name, TableKind.TABLE);
-            Draft draft = new Draft(name, entry, Optional.empty(), readOwn(name, url), Optional.empty(), Map.of());
+            Draft draft =
+                    new Draft(name, entry, Optional.empty(), readOwn(name, url, author), Optional.empty(), Map.of());
             return () -> commit(draft, author);
         });
     }
@@ -136,7 +137,7 @@ public final class Tables {
         // A repeated request, whose first response was lost.
         if (entry.metadataLocation().equals(url)) return load(entry);
         requireVersion(entry, Optional.of(versionToken));
-        TableMetadata next = readOwn(name, url);
+        TableMetadata next = readOwn(name, url, author);
         Draft draft = entry.metadataLocation().isEmpty()
                 ? new Draft(name, Optional.of(entry), Optional.empty(), next, Optional.empty(), Map.of())
                 : Draft.of(load(entry), next);
@@ -144,9 +145,9 @@ public final class Tables {
     }
 
     /** Reads a file that a client names, unless it belongs to another table. */
-    private TableMetadata readOwn(TableName name, String url) throws IOException {
+    private TableMetadata readOwn(TableName name, String url, Author author) throws IOException {
         catalog.pointers().requireUnused(name, List.of(TableLocations.requireDirectory(name.bucket(), url)));
-        return read(name.bucket(), url);
+        return read(files.as(author), name.bucket(), url);
     }
 
     /**
@@ -180,7 +181,12 @@ public final class Tables {
                 return () -> current(changes);
             }
             if (drafts.size() == 1 && drafts.getFirst().isWritten()) return () -> List.copyOf(bases.values());
-            return () -> remember(commits.commit(drafts, author, false));
+            return () -> {
+                try (HeldMemory held = new HeldMemory()) {
+                    bases.values().forEach(base -> held.add(base.json().length));
+                    return remember(commits.commit(drafts, author, false));
+                }
+            };
         });
     }
 

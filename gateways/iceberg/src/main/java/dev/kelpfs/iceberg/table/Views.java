@@ -38,10 +38,10 @@ public final class Views {
 
     public LoadedView load(TableName name) throws IOException {
         TableEntry entry = catalog.require(name, TableKind.VIEW);
-        return new LoadedView(entry, read(name, entry.metadataLocation()));
+        return new LoadedView(entry, read(files, name, entry.metadataLocation()));
     }
 
-    private ViewMetadata read(TableName name, String url) throws IOException {
+    private static ViewMetadata read(MetadataFiles files, TableName name, String url) throws IOException {
         return files.read(name.bucket(), url, ViewMetadataParser::fromJson);
     }
 
@@ -64,7 +64,7 @@ public final class Views {
         return Conflicts.retry(() -> {
             catalog.requireAbsent(name, TableKind.VIEW);
             catalog.pointers().requireUnused(name, List.of(TableLocations.requireDirectory(name.bucket(), url)));
-            ViewMetadata view = read(name, url);
+            ViewMetadata view = read(files.as(author), name, url);
             return () -> commit(name, Optional.empty(), List.of(), view, author);
         });
     }

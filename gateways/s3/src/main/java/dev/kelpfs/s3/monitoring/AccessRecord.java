@@ -217,7 +217,7 @@ final class AccessRecord {
                     // For example, GET_BUCKET_VERSIONING or PUT_OBJECT.
                     default -> "REST." + method + "." + known.name().replaceFirst("^[A-Z]+_(BUCKET_)?", "");
                 })
-                .orElse("REST." + method + ".UNKNOWN");
+                .orElse("REST." + method + (exchange.call.isPresent() ? ".CATALOG" : ".UNKNOWN"));
     }
 
     private static String number(long number) {

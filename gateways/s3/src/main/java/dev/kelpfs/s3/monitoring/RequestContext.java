@@ -122,6 +122,7 @@ public final class RequestContext {
         String header = request.header("authorization").orElse("");
         if (header.startsWith("AWS4-") || request.rawQuery().contains("X-Amz-Signature=")) return "SigV4";
         if (header.startsWith("AWS ") || request.rawQuery().contains("AWSAccessKeyId=")) return "SigV2";
+        if (header.startsWith("Bearer ")) return "OAuth2";
         if (operation.filter(S3Operation.POST_OBJECT::equals).isPresent()) return "PostPolicy";
         return header.isEmpty() ? "Anonymous" : "Unknown";
     }

@@ -3,6 +3,8 @@ package dev.kelpfs.s3.table;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import dev.kelpfs.s3.encryption.Encryption;
+import dev.kelpfs.s3.limit.RequestLimits;
+import dev.kelpfs.s3.limit.UploadLimits;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.setting.Authorizer;
 import dev.kelpfs.s3.signature.Authenticator;
@@ -24,6 +26,8 @@ public record TableContext(
         StoredIdentities identities,
         Authenticator authenticator,
         Authorizer access,
+        RequestLimits limits,
+        UploadLimits uploads,
         Predicate<Request> isOpen,
         Function<Request, String> endpoint,
         CatalogSettings settings,

@@ -4,7 +4,6 @@ import dev.kelpfs.core.DriverLibraries;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.entry.TableAttributes;
-import dev.kelpfs.filesystem.MemoryReads;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.Identity;
@@ -30,9 +29,9 @@ public final class TableGateway {
         return request.header("authorization").orElse("").contains(SCOPE);
     }
 
-    public Response catalog(Request request) {
+    public Response catalog(RequestContext exchange) {
         try {
-            return service().catalog(request);
+            return service().catalog(exchange);
         } catch (IOException e) {
             String error = JsonObject.of(json -> json.put("message", String.valueOf(e.getMessage()))
                     .put("type", "UnsupportedOperationException")
@@ -41,10 +40,9 @@ public final class TableGateway {
         }
     }
 
-    public Response s3Tables(Request request, RequestContext exchange) {
-        MemoryReads.requireBlockingAllowed();
+    public Response s3Tables(RequestContext exchange) {
         try {
-            return service().s3Tables(request, exchange);
+            return service().s3Tables(exchange);
         } catch (IOException e) {
             return Response.json(501, JsonObject.of(json -> json.put("message", String.valueOf(e.getMessage()))));
         }

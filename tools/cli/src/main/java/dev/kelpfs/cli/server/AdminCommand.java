@@ -65,7 +65,7 @@ public final class AdminCommand {
                     Flag.integer(
                             "iceberg.port",
                             8181,
-                            "port of the gateways' Iceberg REST catalog, for connection snippets; 0 for none"),
+                            "Iceberg catalog port in connection snippets; 0 for none; if not set, the S3 gateway reports it"),
                     Flag.integer("lance.port", 9101, "").ignored("Lance catalog"))
             .flags(ServerSetup.without("ip.bind", ProcessFlags.ALL))
             .runs(new Servers(List.of(), _ -> Set.of(ROLE), AdminCommand::components));
@@ -99,7 +99,9 @@ public final class AdminCommand {
                 .with(ConsoleConfig.GATEWAY, () -> s3)
                 .with(
                         ConsoleConfig.CATALOG_PORT,
-                        flags.optionalPort("iceberg.port").orElse(0))
+                        flags.isGiven("iceberg.port")
+                                ? Optional.of(flags.optionalPort("iceberg.port").orElse(0))
+                                : Optional.empty())
                 .with(
                         ConsoleConfig.DIRECTORY,
                         directory.isEmpty() ? Optional.empty() : Optional.of(LocalPath.of(directory)))

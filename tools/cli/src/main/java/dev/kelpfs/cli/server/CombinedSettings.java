@@ -176,9 +176,6 @@ final class CombinedSettings {
         ServerSettings server = AdminCommand.server(setup, adminFlags, otherHosts, OptionalInt.empty());
         ConsoleConfig config = new ConsoleConfig(server, S3Command.sharedIdentities(setup), masters())
                 .with(ConsoleConfig.GATEWAY, gateway)
-                .with(
-                        ConsoleConfig.CATALOG_PORT,
-                        setup.flags().optionalPort("s3.port.iceberg").orElse(0))
                 .with(ConsoleConfig.DIRECTORY, Optional.of(directory))
                 .with(ConsoleConfig.LOGIN, AdminCommand.login(adminFlags.text("user"), adminFlags.text("password")));
         return Optional.of(ServerSetup.read(config, adminFlags));

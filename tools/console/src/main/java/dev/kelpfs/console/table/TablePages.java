@@ -38,14 +38,15 @@ public final class TablePages {
     private final TableCatalog catalog;
     private final UserStorage storage;
     private final PublicEndpoint endpoint;
-    private final int catalogPort;
+    private final Optional<Integer> catalogPort;
 
     /**
      * Creates the pages.
      *
-     * @param catalogPort the port of the gateways' Iceberg REST catalog; 0 if they have none
+     * @param catalogPort overrides the port that the S3 gateway reports for its Iceberg REST catalog; 0 for none
      */
-    public TablePages(TableCatalog catalog, UserStorage storage, PublicEndpoint endpoint, int catalogPort) {
+    public TablePages(
+            TableCatalog catalog, UserStorage storage, PublicEndpoint endpoint, Optional<Integer> catalogPort) {
         this.catalog = catalog;
         this.storage = storage;
         this.endpoint = endpoint;
@@ -81,9 +82,8 @@ public final class TablePages {
                         PAGE_SIZE + 1,
                         TableEntry::isIceberg);
         List<TableEntry> shown = found.subList(0, Math.min(PAGE_SIZE, found.size()));
-        Map<String, String> snippets = bucket.isEmpty() || catalogPort == 0
-                ? Map.of()
-                : ConnectionSnippets.of(endpoint.of(context), catalogPort, bucket);
+        int port = bucket.isEmpty() ? 0 : catalogPort.orElseGet(() -> boundPort(context, bucket));
+        Map<String, String> snippets = port == 0 ? Map.of() : ConnectionSnippets.of(endpoint.of(context), port, bucket);
         return context.show(
                 "Tables",
                 "s3tables.bucket -list",
@@ -95,6 +95,16 @@ public final class TablePages {
                         shown,
                         found.size() > PAGE_SIZE ? shown.getLast().name() : "",
                         snippets));
+    }
+
+    /** Returns the port of the S3 gateway's catalog, or 0 if it runs without one. */
+    private int boundPort(PageContext context, String bucket) {
+        return storage.call(s3 -> s3.headBucket(
+                        request -> request.bucket(bucket).overrideConfiguration(UserStorage.as(context.session()))))
+                .sdkHttpResponse()
+                .firstMatchingHeader(TableCatalog.PORT_HEADER)
+                .map(Integer::valueOf)
+                .orElse(0);
     }
 
     private static List<String> names(List<CatalogEntry> entries) {

@@ -1,4 +1,4 @@
-package dev.kelpfs.s3;
+package dev.kelpfs.s3.limit;
 
 import dev.kelpfs.content.InFlightLimiter;
 import dev.kelpfs.http.HttpException;
@@ -12,17 +12,14 @@ import java.util.concurrent.Callable;
  * Limits in-flight request bodies by count and total size. A request over the limit waits up to 10 seconds and then
  * fails with SlowDown. Thread-safe.
  */
-final class UploadLimits {
+public final class UploadLimits {
     private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
     private final InFlightLimiter uploads;
 
-    UploadLimits(S3Config config) {
-        uploads = new InFlightLimiter(
-                config.get(S3Config.CONCURRENT_UPLOAD_BYTES),
-                config.get(S3Config.CONCURRENT_UPLOADS),
-                MAX_WAIT,
-                () -> {});
+    /** Creates the limits; 0 stands for none. */
+    public UploadLimits(long maxBytes, int maxRequests) {
+        uploads = new InFlightLimiter(maxBytes, maxRequests, MAX_WAIT, () -> {});
     }
 
     /**
@@ -30,7 +27,7 @@ final class UploadLimits {
      *
      * @throws dev.kelpfs.s3.protocol.S3Exception SlowDown
      */
-    Response admit(Request request, Callable<Response> handling) throws Exception {
+    public Response admit(Request request, Callable<Response> handling) throws Exception {
         if (!uploads.isLimited() || request.isRead() || request.contentLength() == 0) return handling.call();
         long bytes = InFlightLimiter.bytesOf(request);
         try {
