@@ -53,6 +53,7 @@
     <module>gateways/tables</module>
     <module>gateways/s3</module>
     <module>gateways/iceberg</module>
+    <module>gateways/compaction</module>
     <module>gateways/mount</module>
     <module>gateways/webdav</module>
     <module>gateways/sftp</module>
@@ -132,6 +133,9 @@
     <aws.version>2.57.8</aws.version>
     <iceberg.version>1.12.0</iceberg.version>
     <iceberg.httpclient5.version>5.6.4</iceberg.httpclient5.version>
+    <parquet.version>1.17.1</parquet.version>
+    <!-- The version in the drivers, where it comes with Kafka's client. -->
+    <zstd-jni.version>1.5.7-17</zstd-jni.version>
     <immutables.version>2.10.1</immutables.version>
     <jackson2.version>2.20.1</jackson2.version>
     <kafka.version>4.4.0</kafka.version>
@@ -191,6 +195,10 @@
       </dependency>
       <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId><version>${iceberg.version}</version><classifier>tests</classifier><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-api</artifactId><version>${iceberg.version}</version><classifier>tests</classifier><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+      <!-- Without what iceberg-core brings, and without ORC. -->
+      <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-data</artifactId><version>${iceberg.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+      <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-parquet</artifactId><version>${iceberg.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+      <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-avro</artifactId><version>${parquet.version}</version><exclusions><exclusion><groupId>org.apache.avro</groupId><artifactId>avro</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId><version>${immutables.version}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>
       <dependency>

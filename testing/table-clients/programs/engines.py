@@ -22,3 +22,9 @@ def duck(uri):
         connection.sql("LOAD '%s'" % next(folder.rglob('*.duckdb_extension')))
     connection.sql("ATTACH 'lake' AS lake (TYPE iceberg, ENDPOINT '%s', CLIENT_ID '%s', CLIENT_SECRET '%s')" % (uri, KEY, SECRET))
     return connection
+
+
+def clickhouse(session, uri):
+    session.query('SET allow_experimental_database_iceberg=1, allow_experimental_insert_into_iceberg=1')
+    session.query("CREATE DATABASE IF NOT EXISTS lake ENGINE=DataLakeCatalog('%s/v1') SETTINGS catalog_type='rest', warehouse='lake', "
+                  "catalog_credential='%s:%s'" % (uri, KEY, SECRET))

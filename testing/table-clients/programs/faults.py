@@ -120,7 +120,7 @@ def write(connect, uris):
             connect(uri)(row)
             acknowledged.append(row)
         except Exception as error:
-            errors[str(error)[:200]] += 1
+            errors[repr(error)[:200]] += 1
         # Writers that never pause would mostly conflict.
         if is_done.wait(random.uniform(0, 2)):
             return
@@ -145,7 +145,7 @@ try:
         await_commits(2)
         servers[kill % 3] = start(kill % 3)
         await_ready(kill % 3)
-        print('kill %d: %d rows acknowledged; errors: %s' % (kill + 1, len(acknowledged), errors.most_common(5)), flush=True)
+        print('kill %d: %d rows acknowledged' % (kill + 1, len(acknowledged)), flush=True)
     is_done.set()
     for writer in writers:
         writer.join(240)

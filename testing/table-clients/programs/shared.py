@@ -43,9 +43,7 @@ def with_polars(row):
 
 def with_clickhouse(row=None):
     with chdb.session.Session() as session:
-        session.query('SET allow_experimental_database_iceberg=1, allow_experimental_insert_into_iceberg=1')
-        session.query("CREATE DATABASE IF NOT EXISTS lake ENGINE=DataLakeCatalog('%s/v1') SETTINGS catalog_type='rest', warehouse='lake', "
-                      "catalog_credential='%s:%s'" % (URI, engines.KEY, engines.SECRET))
+        engines.clickhouse(session, URI)
         found = [int(line) for line in str(session.query('SELECT id FROM lake.`shop.shared`', 'CSV')).split()]
         if row is not None:
             session.query("INSERT INTO lake.`shop.shared` VALUES (%d, 'clickhouse')" % row)

@@ -5,17 +5,22 @@ import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.util.Arrays;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Loads optional client libraries, such as database drivers, from the jars in the {@code drivers} directory next to the
- * application jar. They are kept off the class path so that only the processes that need them load them.
+ * application jar, and in the one that {@value #PLUGINS} names. They are kept off the class path so that only the processes that need them load them.
  */
 public final class DriverLibraries {
     /** User-facing advice for a missing library. */
     public static final String REMEDY = "extract the Kelp drivers archive over this installation";
+
+    /** The environment variable that names a directory of plug-ins. */
+    public static final String PLUGINS = "KELP_PLUGINS";
 
     private static final String DIRECTORY = "drivers";
 
@@ -55,12 +60,20 @@ public final class DriverLibraries {
         ClassLoader appLoader = DriverLibraries.class.getClassLoader();
         File jar = new File(System.getProperty("java.class.path").split(File.pathSeparator)[0]).getAbsoluteFile();
         File directory = new File(jar.getParentFile(), DIRECTORY);
-        File[] jars = directory.listFiles((parent, name) -> name.endsWith(".jar"));
-        // The directory may be missing: tests use the class path, and drivers are optional in an installation.
-        if (jars == null) jars = new File[0];
-        URL[] urls = new URL[jars.length];
-        for (int i = 0; i < jars.length; i++) urls[i] = url(jars[i]);
+        Stream<File> plugins = Stream.ofNullable(System.getenv(PLUGINS))
+                .filter(name -> !name.isEmpty())
+                .map(File::new);
+        URL[] urls = Stream.concat(Stream.of(directory), plugins)
+                .flatMap(DriverLibraries::jars)
+                .map(DriverLibraries::url)
+                .toArray(URL[]::new);
         return new URLClassLoader(directory.toString(), urls, appLoader);
+    }
+
+    /** The directory may be missing: tests use the class path, and drivers are optional in an installation. */
+    private static Stream<File> jars(File directory) {
+        return Stream.ofNullable(directory.listFiles((parent, name) -> name.endsWith(".jar")))
+                .flatMap(Arrays::stream);
     }
 
     private static URL url(File jar) {

@@ -24,6 +24,8 @@ public enum MemoryBudget {
     DECOMPRESSION(Region.HEAP, 3),
     /** The bodies of requests to the table catalog, and the metadata that it is reading or writing. */
     CATALOG_BODIES(Region.HEAP, 16),
+    /** The row groups and deleted rows of the table that is being compacted. */
+    COMPACTION(Region.HEAP, 8),
     /** Cached entries. */
     ENTRY_CACHE(Region.HEAP, 16, 1024),
     /** Streamed request bodies that wait for their handlers. */

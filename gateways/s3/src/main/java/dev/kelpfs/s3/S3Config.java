@@ -118,7 +118,7 @@ public final class S3Config extends ServerConfig<S3Config> {
             Flag.duration(
                     "iceberg.maintenanceInterval",
                     "1h",
-                    "time between runs of snapshot expiry and orphan removal on a table; 0 disables them"));
+                    "time between maintenance runs on a table; 0 disables maintenance"));
 
     public static final Setting<TrustedProxies> PROXIES = TABLE.flag(
             Flag.text(

@@ -9,7 +9,6 @@ import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.tls.ClientTls;
-import dev.kelpfs.core.tls.Tls;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.GatewayCredentials;
@@ -22,12 +21,7 @@ import dev.kelpfs.filesystem.local.LocalFiles;
 import dev.kelpfs.filesystem.quota.QuotaFileTree;
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.EventLoopHandler;
-import dev.kelpfs.http.ExchangeObserver;
 import dev.kelpfs.http.HttpException;
-import dev.kelpfs.http.HttpServerOptions;
-import dev.kelpfs.http.HttpTimeouts;
-import dev.kelpfs.http.Request;
-import dev.kelpfs.http.RequestIds;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.http.Routes;
 import dev.kelpfs.identity.AccessKey;
@@ -76,7 +70,6 @@ import dev.kelpfs.s3.object.TagHandlers;
 import dev.kelpfs.s3.object.UploadAttributes;
 import dev.kelpfs.s3.operation.S3Handler;
 import dev.kelpfs.s3.operation.S3Operation;
-import dev.kelpfs.s3.protocol.BucketHosts;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.setting.AclHandlers;
 import dev.kelpfs.s3.setting.Authorizer;
@@ -98,7 +91,6 @@ import dev.kelpfs.s3.table.TableContext;
 import dev.kelpfs.s3.table.TableGateway;
 import dev.kelpfs.s3.website.WebsiteHandlers;
 import dev.kelpfs.s3.website.WebsiteRequests;
-import dev.kelpfs.serving.CertificateRefresh;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerBuilder;
 import dev.kelpfs.serving.ServerEnvironment;
@@ -112,7 +104,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /** A running S3 gateway. */
 public final class S3Server implements AutoCloseable {
@@ -241,7 +232,7 @@ public final class S3Server implements AutoCloseable {
         Authorizer access = new Authorizer(
                 tree,
                 server.environment().clock(),
-                request -> isSecure(server, request, config.get(S3Config.HTTPS)),
+                request -> S3Listeners.isSecure(server, request, config.get(S3Config.HTTPS)),
                 identities);
         BucketSettings settings = new BucketSettings(tree);
         Topics topics = new Topics(files, identities, server.environment().clock());
@@ -332,11 +323,11 @@ public final class S3Server implements AutoCloseable {
         for (String bucket : config.get(S3Config.BUCKETS)) buckets.createIfMissing(bucket);
         for (String bucket : config.get(S3Config.TABLE_BUCKETS)) tables.createIfMissing(bucket);
         CatalogListener.startMaintenance(server, config, tables);
-        listen(
+        S3Listeners.listen(
                 server,
                 config,
                 gateway::catalog,
-                new RequestObserver(server.requestIds(), limits, accessLogs),
+                new S3Listeners.RequestObserver(server.requestIds(), limits, accessLogs),
                 routes.build());
         // Added last so that the notification streams close before the listeners, which wait for open responses.
         server.addComponent(streams);
@@ -388,43 +379,6 @@ public final class S3Server implements AutoCloseable {
                         new ProviderTokens(WebDocuments.online(), environment.clock()))
                 .withLdap(config.get(S3Config.LDAP));
         return Optional.of(new IamCalls(api, new TopicCalls(topics), authenticator, access));
-    }
-
-    private static boolean isSecure(ServerBuilder server, Request request, Optional<S3Config.Https> https) {
-        return BucketHosts.forwarded(request, "x-forwarded-proto")
-                .map("https"::equalsIgnoreCase)
-                .orElseGet(() -> https.filter(own -> own.port() == 0
-                                || CatalogListener.received(server, request)
-                                || own.port() == request.localAddress().getPort())
-                        .isPresent());
-    }
-
-    private static void listen(
-            ServerBuilder server, S3Config config, BlockingHandler catalog, RequestObserver observer, Routes routes)
-            throws IOException {
-        Optional<S3Config.Https> https = config.get(S3Config.HTTPS);
-        HttpTimeouts timeouts = HttpTimeouts.defaults().withIdle(config.get(S3Config.IDLE_TIMEOUT));
-        UnaryOperator<HttpServerOptions> observed =
-                options -> options.withTimeouts(timeouts).withObserver(observer);
-        UnaryOperator<HttpServerOptions> common = options -> observed.apply(options)
-                .withErrors(new S3Errors(server.requestIds(), config.get(S3Config.HOSTS)))
-                // Allow all origins: mutations require a signature, so they are not vulnerable to CSRF.
-                .withAllowedOrigins(origin -> true);
-        if (https.isEmpty()) {
-            server.http(routes, common);
-            CatalogListener.open(server, config, catalog, observed);
-        } else {
-            Optional<Tls> tls = server.addComponent(CertificateRefresh.start(
-                            https.get().settings(), "s3", server.environment().ticker()))
-                    .server();
-            UnaryOperator<HttpServerOptions> secure =
-                    options -> common.apply(options).withTls(tls);
-            if (https.get().port() != 0) server.http("https", https.get().port(), routes, secure);
-            server.http(routes, https.get().port() == 0 ? secure : common);
-            CatalogListener.open(
-                    server, config, catalog, options -> observed.apply(options).withTls(tls));
-        }
-        server.listen();
     }
 
     private static Map<S3Operation, S3Handler> settingHandlers(
@@ -563,22 +517,6 @@ public final class S3Server implements AutoCloseable {
                         expiration.addTo(new Completion(tree, environment.clock(), access::isSecure)::handle)),
                 entry(S3Operation.LIST_PARTS, uploadListings::parts),
                 entry(S3Operation.LIST_MULTIPART_UPLOADS, uploadListings::uploads));
-    }
-
-    /** Adds a request ID to responses that lack one, and finishes per-request accounting. */
-    private record RequestObserver(RequestIds ids, RequestLimits limits, AccessLogs accessLogs)
-            implements ExchangeObserver {
-        @Override
-        public void responding(Request request, Response response) {
-            if (response.header(S3Gateway.REQUEST_ID).isEmpty()) response.header(S3Gateway.REQUEST_ID, ids.next());
-            accessLogs.responding(request, response);
-        }
-
-        @Override
-        public void completed(Request request, int status, long nanos) {
-            limits.leave(request);
-            accessLogs.completed(request, nanos);
-        }
     }
 
     /** Returns the underlying server, with its ports and lifecycle. */

@@ -93,6 +93,7 @@ class ModuleDependenciesTest {
             Map.entry(
                     "iceberg",
                     Set.of("core", "wire", "http", "entry", "chunks", "fs", "filesystem", "identity", "tables", "s3")),
+            Map.entry("compaction", Set.of("core", "iceberg")),
             Map.entry(
                     "s3",
                     Set.of(

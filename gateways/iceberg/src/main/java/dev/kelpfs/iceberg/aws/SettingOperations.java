@@ -20,7 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** The operations on the policies, tags and maintenance settings of table buckets and tables. Thread-safe. */
 record SettingOperations(TableCatalog catalog) {
     private static final String BUCKET = "/buckets/{tableBucketARN}";
-    private static final String COMPACTION = "icebergCompaction";
+    private static final List<MaintenanceJob> TABLE_JOBS =
+            List.of(MaintenanceJob.COMPACTION, MaintenanceJob.SNAPSHOT_EXPIRY);
 
     void addTo(Operations all) {
         addPolicy(
@@ -47,8 +48,12 @@ record SettingOperations(TableCatalog catalog) {
                 "GET " + TABLE + "/maintenance-job-status",
                 TableAction.GET_TABLE_MAINTENANCE_JOB_STATUS,
                 this::getStatus);
-        addJob(all, BUCKET, TableAction.PUT_TABLE_BUCKET_MAINTENANCE_CONFIGURATION, MaintenanceJob.ORPHAN_REMOVAL);
-        addJob(all, TABLE, TableAction.PUT_TABLE_MAINTENANCE_CONFIGURATION, MaintenanceJob.SNAPSHOT_EXPIRY);
+        addJob(
+                all,
+                BUCKET,
+                TableAction.PUT_TABLE_BUCKET_MAINTENANCE_CONFIGURATION,
+                List.of(MaintenanceJob.ORPHAN_REMOVAL));
+        addJob(all, TABLE, TableAction.PUT_TABLE_MAINTENANCE_CONFIGURATION, TABLE_JOBS);
     }
 
     private void addPolicy(Operations all, String path, TableAction get, TableAction put, TableAction delete) {
@@ -84,21 +89,18 @@ record SettingOperations(TableCatalog catalog) {
                 .updateTags(call.resource(), Map.of(), call.request().query().all("tagKeys"));
     }
 
-    private void addJob(Operations all, String path, TableAction action, MaintenanceJob job) {
+    private void addJob(Operations all, String path, TableAction action, List<MaintenanceJob> jobs) {
         all.command("PUT " + path + "/maintenance/{type}", action, 204, call -> {
             call.require(action);
             JsonNode value = call.body().path("value");
             if (!value.isObject()) throw Reason.INVALID.failure("Expected an object as value");
             String type = call.parameter("type");
-            if (type.equals(job.type())) {
-                catalog.settings().putMaintenance(call.resource(), type, job.validate(value));
-            } else if (!type.equals(COMPACTION) || job != MaintenanceJob.SNAPSHOT_EXPIRY) {
-                throw Reason.INVALID.failure("Expected the type " + job.type() + ", got " + type);
-            } else if (value.path("status").asString("").equals("disabled")) {
-                catalog.require(call.table(), TableKind.TABLE);
-            } else {
-                throw Reason.UNSUPPORTED.failure("Compaction is not supported; run it in a query engine");
-            }
+            MaintenanceJob job = jobs.stream()
+                    .filter(each -> each.type().equals(type))
+                    .findFirst()
+                    .orElseThrow(() -> Reason.INVALID.failure("Expected one of the types "
+                            + jobs.stream().map(MaintenanceJob::type).toList() + ", got " + type));
+            catalog.settings().putMaintenance(call.resource(), type, job.validate(value));
         });
     }
 
@@ -114,12 +116,10 @@ record SettingOperations(TableCatalog catalog) {
     private JsonNode getTableJobs(AwsCall call) throws IOException {
         TableAccess.InBucket access = call.require(TableAction.GET_TABLE_MAINTENANCE_CONFIGURATION);
         TableEntry table = catalog.require(call.table(), TableKind.TABLE);
-        MaintenanceJob job = MaintenanceJob.SNAPSHOT_EXPIRY;
+        CatalogEntry bucket = catalog.bucket(access.bucket());
         ObjectNode result = object().put("tableARN", access.arn(call.resource()));
-        result.putObject("configuration")
-                .set(job.type(), job.describe(table, job.isEnabled(catalog.bucket(access.bucket()), table)))
-                .putObject(COMPACTION)
-                .put("status", "disabled");
+        ObjectNode jobs = result.putObject("configuration");
+        for (MaintenanceJob job : TABLE_JOBS) jobs.set(job.type(), job.describe(table, job.isEnabled(bucket, table)));
         return result;
     }
 
@@ -129,7 +129,7 @@ record SettingOperations(TableCatalog catalog) {
         CatalogEntry bucket = catalog.bucket(access.bucket());
         ObjectNode result = object().put("tableARN", access.arn(call.resource()));
         ObjectNode jobs = result.putObject("status");
-        jobs.putObject(COMPACTION).put("status", "Disabled");
+
         for (MaintenanceJob job : MaintenanceJob.values()) {
             JsonNode last = table.maintenanceStatus().path(job.type());
             if (!job.isEnabled(bucket, table)) jobs.putObject(job.type()).put("status", "Disabled");

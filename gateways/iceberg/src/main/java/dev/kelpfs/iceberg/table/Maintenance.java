@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.ExpireSnapshots;
 import org.apache.iceberg.StaticTableOperations;
+import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.inmemory.InMemoryFileIO;
@@ -32,7 +33,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Expires snapshots and removes orphan files. Each gateway skips the tables that another has maintained recently, but
+ * Compacts tables, expires snapshots and removes orphan files. Each gateway skips the tables that another has maintained recently, but
  * concurrent runs are safe. Thread-safe.
  *
  * <p>Source: docs/design/tables.md, Maintenance.
@@ -47,6 +48,7 @@ public final class Maintenance {
 
     private final TableCatalog catalog;
     private final Tables tables;
+    private final MetadataFiles files;
     private final ProtectedFiles protection;
     private final InstantSource clock;
     private final Duration interval;
@@ -60,6 +62,7 @@ public final class Maintenance {
             TableCatalog catalog, Tables tables, MetadataFiles files, InstantSource clock, Duration interval) {
         this.catalog = catalog;
         this.tables = tables;
+        this.files = files;
         this.protection = new ProtectedFiles(catalog, files);
         this.clock = clock;
         this.interval = interval;
@@ -90,11 +93,14 @@ public final class Maintenance {
             ObjectNode outcome = outcomes.putObject(job.type())
                     .put("lastRunTimestamp", clock.instant().toString());
             try {
-                if (job == MaintenanceJob.SNAPSHOT_EXPIRY)
-                    tables.expire(table.id(), current -> expired(bucket, current));
-                else removeOrphans(bucket, table);
+                switch (job) {
+                    case COMPACTION -> compact(bucket, table.id());
+                    case SNAPSHOT_EXPIRY -> tables.expire(table.id(), current -> expired(bucket, current));
+                    case ORPHAN_REMOVAL -> removeOrphans(bucket, table);
+                }
                 outcome.put("status", "Successful");
-            } catch (IOException | RuntimeException e) {
+            } catch (IOException | RuntimeException | LinkageError e) {
+                // The plug-in may lack a jar or a native library.
                 if (Thread.currentThread().isInterrupted()) throw e;
                 LOG.warn("{} failed for {} in bucket {}: {}", job.type(), table.id(), bucket.name(), e.toString());
                 outcome.put("status", "Failed").put("failureMessage", String.valueOf(e.getMessage()));
@@ -117,6 +123,19 @@ public final class Maintenance {
         } catch (DateTimeParseException e) {
             return true;
         }
+    }
+
+    private void compact(CatalogEntry bucket, TableName name) throws IOException {
+        LoadedTable table = tables.loadPrivately(name);
+        MaintenanceJob job = MaintenanceJob.COMPACTION;
+        if (!ProtectedFiles.ownsFiles(table.metadata()) || !job.isEnabled(bucket, table.entry())) return;
+        long targetBytes = table.metadata()
+                .propertyAsLong(
+                        TableProperties.WRITE_TARGET_FILE_SIZE_BYTES,
+                        (long) job.setting(table.entry(), "targetFileSizeMB") << 20);
+        LocalFileIO io = new LocalFileIO(catalog, files, table);
+        Table api = new BaseTable(new LocalOperations(tables, io, table), name.bucket() + "." + name, report -> {});
+        Compactor.installed().orElseThrow().compact(api, targetBytes, io::isOwn);
     }
 
     /** Returns the metadata without its expired snapshots. The table's properties take precedence over the settings. */

@@ -1,5 +1,6 @@
 package dev.kelpfs.iceberg.table;
 
+import dev.kelpfs.core.DriverLibraries;
 import dev.kelpfs.tables.CatalogEntry;
 import dev.kelpfs.tables.TableEntry;
 import dev.kelpfs.tables.TableException.Reason;
@@ -12,6 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The maintenance jobs, with their settings as the S3 Tables API names them. Source: docs/tables.md, Maintenance. */
 public enum MaintenanceJob {
+    /** Needs a {@link Compactor}. */
+    COMPACTION("icebergCompaction", Map.of("targetFileSizeMB", 512)),
     SNAPSHOT_EXPIRY("icebergSnapshotManagement", Map.of("minSnapshotsToKeep", 5, "maxSnapshotAgeHours", 168)),
     /** Configured for a whole bucket. */
     ORPHAN_REMOVAL("icebergUnreferencedFileRemoval", Map.of("unreferencedDays", 3));
@@ -35,9 +38,20 @@ public enum MaintenanceJob {
      * has created, because other catalogs may share the files of the rest.
      */
     public boolean isEnabled(CatalogEntry bucket, TableEntry table) {
-        String own = status(table, SNAPSHOT_EXPIRY);
+        // Orphan removal has no setting for a table, and follows the one for snapshot expiry.
+        String own = status(table, this == ORPHAN_REMOVAL ? SNAPSHOT_EXPIRY : this);
         boolean isManaged = own.equals("enabled") || table.isCreatedHere();
-        return isManaged && !(this == SNAPSHOT_EXPIRY ? own : status(bucket, this)).equals("disabled");
+        return isAvailable() && isManaged && !(this == ORPHAN_REMOVAL ? status(bucket, this) : own).equals("disabled");
+    }
+
+    private void requireAvailable() {
+        if (isAvailable()) return;
+        throw Reason.UNSUPPORTED.failure(
+                "Compaction needs its plug-in; set " + DriverLibraries.PLUGINS + " to the directory with its jars");
+    }
+
+    private boolean isAvailable() {
+        return this != COMPACTION || Compactor.installed().isPresent();
     }
 
     /** Returns whether a client has enabled a job for a bucket or table. */
@@ -77,12 +91,18 @@ public enum MaintenanceJob {
         String status = value.path("status").asString("enabled");
         if (!Set.of("enabled", "disabled").contains(status))
             throw Reason.INVALID.failure("Expected the status enabled or disabled, got " + status);
+        if (status.equals("enabled")) requireAvailable();
         ObjectNode stored = JsonNodeFactory.instance.objectNode().put("status", status);
         ObjectNode settings = stored.putObject("settings").putObject(type);
         for (Map.Entry<String, JsonNode> each :
                 value.path("settings").path(type).properties()) {
+            boolean isBinPacking = this == COMPACTION
+                    && each.getKey().equals("strategy")
+                    && Set.of("auto", "binpack").contains(each.getValue().asString(""));
+            if (isBinPacking) continue;
             if (!defaults.containsKey(each.getKey()))
-                throw Reason.UNSUPPORTED.failure("The setting " + each.getKey() + " is not supported");
+                throw Reason.UNSUPPORTED.failure(
+                        "The setting " + each.getKey() + "=" + each.getValue() + " is not supported");
             if (!each.getValue().isInt() || each.getValue().asInt() < 1)
                 throw Reason.INVALID.failure(each.getKey() + " must be a positive number, got " + each.getValue());
             settings.set(each.getKey(), each.getValue());

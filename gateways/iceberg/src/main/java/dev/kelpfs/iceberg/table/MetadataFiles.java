@@ -27,7 +27,7 @@ import org.apache.iceberg.TableProperties;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads and writes the metadata of tables as S3 objects, with the bucket's encryption and quota. Thread-safe. */
+/** Reads and writes the metadata and other files of tables as S3 objects, with the bucket's encryption and quota. Thread-safe. */
 public final class MetadataFiles {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataFiles.class);
     private static final int MAX_JSON_BYTES = 128 << 20;
@@ -58,8 +58,34 @@ public final class MetadataFiles {
         if (key.isPresent() && reader.isPresent()) reader.get().requireRead(key.get());
     }
 
+    /** The content of a file as it was when it was found. */
+    final class Content {
+        private final Entry file;
+        private final long bytes;
+
+        private Content(Entry file, long bytes) {
+            this.file = file;
+            this.bytes = bytes;
+        }
+
+        long bytes() {
+            return bytes;
+        }
+
+        InputStream open(long offset) throws IOException {
+            return ObjectKeys.isPlain(file)
+                    ? context.objects().files().open(file, offset, bytes - offset)
+                    : context.encryption().read(EmptyHttpHeaders.INSTANCE, file).open(offset, bytes - offset);
+        }
+    }
+
     /** Opens the file at a URL, or returns empty if the bucket has no such file. */
     Optional<InputStream> open(String bucket, String url) throws IOException {
+        Optional<Content> content = find(bucket, url);
+        return content.isEmpty() ? Optional.empty() : Optional.of(content.get().open(0));
+    }
+
+    Optional<Content> find(String bucket, String url) throws IOException {
         requireRead(bucket, url);
         Optional<String> key = TableLocations.keyOf(bucket, url);
         if (key.isEmpty()) return Optional.empty();
@@ -68,13 +94,7 @@ public final class MetadataFiles {
         Entry file = context.objects()
                 .files()
                 .fetch(context.objects().path(new ObjectAddress(bucket, key.get())), found.get());
-        long bytes = new StoredObject(key.get(), file).bytes();
-        return Optional.of(
-                ObjectKeys.isPlain(file)
-                        ? context.objects().files().open(file, 0, bytes)
-                        : context.encryption()
-                                .read(EmptyHttpHeaders.INSTANCE, file)
-                                .open(0, bytes));
+        return Optional.of(new Content(file, new StoredObject(key.get(), file).bytes()));
     }
 
     /**
@@ -125,17 +145,26 @@ public final class MetadataFiles {
                 context.catalog().newUuid(),
                 isCompressed ? GZIP_SUFFIX : ".metadata.json");
         byte[] content = isCompressed ? gzip(json) : json;
+        store(bucket, key, new ByteArrayInputStream(content), content.length);
+        return key;
+    }
+
+    /**
+     * Stores a file.
+     *
+     * @param bytes its length, or -1 if that is unknown
+     */
+    void store(String bucket, String key, InputStream content, long bytes) throws IOException {
         Entry bucketEntry = context.objects().requireBucket(bucket);
         writer.write(
                 new ObjectAddress(bucket, key),
-                new ByteArrayInputStream(content),
-                content.length,
+                content,
+                bytes,
                 // The data path compresses JSON, which for a long history would take longer than the rest of a commit.
                 WriteSpec.NOT_COMPRESSED,
                 context.encryption().forObject(EmptyHttpHeaders.INSTANCE, bucketEntry),
                 Map::of,
                 current -> {});
-        return key;
     }
 
     private static byte[] gzip(byte[] content) throws IOException {

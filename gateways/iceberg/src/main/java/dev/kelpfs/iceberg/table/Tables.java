@@ -11,6 +11,7 @@ import dev.kelpfs.tables.TableKind;
 import dev.kelpfs.tables.TableLocations;
 import dev.kelpfs.tables.TableName;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -230,6 +231,24 @@ public final class Tables {
                 change.create(generated),
                 Optional.of(generated),
                 Map.of());
+    }
+
+    /**
+     * Like {@link #load}, but returns a copy that is not cached. Iceberg keeps the manifests that it reads in the snapshots,
+     * which would grow the cache beyond its limit.
+     */
+    LoadedTable loadPrivately(TableName name) throws IOException {
+        LoadedTable shared = load(name);
+        return new LoadedTable(
+                shared.entry(),
+                TableMetadataParser.fromJson(
+                        shared.entry().metadataLocation(), new String(shared.json(), StandardCharsets.UTF_8)),
+                shared.json());
+    }
+
+    /** Commits a version that the catalog has derived, unless the table has changed. */
+    void replace(LoadedTable base, TableMetadata next) throws IOException {
+        commits.commit(List.of(Draft.of(base, next)), Author.catalog(base.entry()), false);
     }
 
     /** Commits the removal of snapshots, and deletes the files that only they reference. */
