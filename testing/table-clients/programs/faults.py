@@ -1,6 +1,7 @@
 """
 faults.py WEED IDENTITIES KILLS: four writers append through three servers, which are killed in turn, and through proxies
 that lose the responses to commits. Every acknowledged row must then be in the table once, and no row twice.
+DuckDB adds each row to two tables in one transaction, so it must be in both or in neither.
 """
 import collections
 import functools
@@ -21,7 +22,7 @@ import engines
 
 WEED, IDENTITIES, KILLS = sys.argv[1], sys.argv[2], int(sys.argv[3])
 SCHEMA = pyarrow.schema([('id', pyarrow.int64())])
-acknowledged, lost_responses, errors = [], [], collections.Counter()
+acknowledged, lost_responses, ledger_rows, errors = [], [], set(), collections.Counter()
 row_ids, commits, is_done = itertools.count(), itertools.count(1), threading.Event()
 
 
@@ -109,7 +110,12 @@ def with_pyiceberg(uri):
 
 def with_duckdb(uri):
     connection = engines.duck(uri)
-    return lambda row: connection.sql('INSERT INTO lake.shop.orders VALUES (%d)' % row)
+
+    def append(row):
+        ledger_rows.add(row)
+        with connection.cursor() as cursor:
+            cursor.execute('BEGIN; INSERT INTO lake.shop.orders VALUES ({0}); INSERT INTO lake.shop.ledger VALUES ({0}); COMMIT'.format(row))
+    return append
 
 
 def write(connect, uris):
@@ -132,7 +138,8 @@ try:
         await_ready(index)
     direct = 'http://127.0.0.1:%d' % PORTS[0][4]
     engines.pyiceberg(direct).create_namespace('shop')
-    engines.pyiceberg(direct).create_table('shop.orders', SCHEMA)
+    for name in ('orders', 'ledger'):
+        engines.pyiceberg(direct).create_table('shop.' + name, SCHEMA)
     proxies = [proxy(each[4]) for each in PORTS]
     writers = [threading.Thread(target=write, args=(connect, proxies[n:] + proxies[:n]), daemon=True)
                for n, connect in enumerate((with_pyiceberg, with_duckdb) * 2)]
@@ -149,14 +156,15 @@ try:
     is_done.set()
     for writer in writers:
         writer.join(240)
-    rows = engines.pyiceberg(direct).load_table('shop.orders').scan().to_arrow()['id'].to_pylist()
+    rows, ledger = (engines.pyiceberg(direct).load_table('shop.' + name).scan().to_arrow()['id'].to_pylist() for name in ('orders', 'ledger'))
+    assert sorted(ledger) == sorted(ledger_rows.intersection(rows)), 'a transaction is incomplete: %s and %s' % (rows, ledger)
     assert lost_responses, 'no response was lost'
     assert set(acknowledged) <= set(rows), 'lost rows: %s' % (set(acknowledged) - set(rows))
     assert len(rows) == len(set(rows)), 'duplicate rows: %s' % sorted(rows)
     with engines.duck(direct) as connection:
         assert connection.sql('SELECT sum(id) FROM lake.shop.orders').fetchone()[0] == sum(rows)
-    print('%d kills and %d lost responses: all %d acknowledged rows are among the %d in the table'
-          % (KILLS, len(lost_responses), len(acknowledged), len(rows)))
+    print('%d kills and %d lost responses: all %d acknowledged rows are among the %d in the table; %d transactions are whole'
+          % (KILLS, len(lost_responses), len(acknowledged), len(rows), len(ledger)))
 finally:
     for server in servers:
         server.kill()
