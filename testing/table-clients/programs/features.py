@@ -21,7 +21,7 @@ signed = RestCatalog('lake', uri=URI, warehouse='lake', **{
     'rest.sigv4-enabled': 'true', 'rest.signing-region': 'us-east-1',
     'client.access-key-id': engines.KEY, 'client.secret-access-key': engines.SECRET, 'client.region': 'us-east-1'})
 signed.create_namespace(('features', 'nested'))
-assert signed.load_namespace_properties(('features', 'nested')) == {}
+assert signed.load_namespace_properties(('features', 'nested')) == {'location': 's3://lake/features.nested'}
 assert signed.load_table('features.b').format_version == 3
 
 api = boto3.client('s3tables', endpoint_url=S3_URL, region_name='us-east-1', aws_access_key_id=engines.KEY, aws_secret_access_key=engines.SECRET)

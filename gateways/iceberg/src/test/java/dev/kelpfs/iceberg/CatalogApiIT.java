@@ -384,6 +384,28 @@ class CatalogApiIT extends CatalogTestBase {
     }
 
     @Test
+    void namespaceHasALocationForClientsThatDeriveThoseOfTables() {
+        String location = catalog.loadNamespaceMetadata(Namespace.of("sales")).get("location");
+
+        assertThat(create("orders").location()).startsWith(location + "/orders-");
+        catalog.setProperties(Namespace.of("sales"), Map.of("location", "s3://lake/elsewhere"));
+        assertThat(catalog.loadNamespaceMetadata(Namespace.of("sales")))
+                .containsEntry("location", "s3://lake/elsewhere");
+    }
+
+    @Test
+    void compactionCannotBeEnabledWithoutItsPlugIn() {
+        create("orders");
+        String job = "tables/" + ARN + "/sales/orders/maintenance/icebergCompaction";
+
+        assertThat(aws.send("PUT", job, "{'value': {'status': 'enabled'}}")
+                        .expect(501)
+                        .text())
+                .contains("KELP_PLUGINS");
+        aws.send("PUT", job, "{'value': {'status': 'disabled'}}").expect(204);
+    }
+
+    @Test
     void badRequestsGetTheErrorsOfTheSpecification() {
         create("orders");
         for (String body :

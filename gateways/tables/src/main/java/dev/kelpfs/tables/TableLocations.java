@@ -73,6 +73,11 @@ public final class TableLocations {
         return isWithin(key, List.of(namespace.toString(), plain(namespace.toString())));
     }
 
+    /** Returns the URL of the directory that has the generated locations of a namespace. */
+    public static String urlOf(NamespaceName namespace) {
+        return url(namespace.bucket(), plain(namespace.toString()));
+    }
+
     /** Returns whether a directory has the form that the catalog generates, so that nothing but its table uses it. */
     public static boolean isGenerated(String key) {
         return GENERATED.matcher(key).matches();

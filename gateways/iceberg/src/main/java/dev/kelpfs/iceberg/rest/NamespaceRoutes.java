@@ -9,6 +9,7 @@ import dev.kelpfs.http.Response;
 import dev.kelpfs.iceberg.access.TableAction;
 import dev.kelpfs.tables.NamespaceName;
 import dev.kelpfs.tables.TableCatalog;
+import dev.kelpfs.tables.TableLocations;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.function.BiConsumer;
 import org.apache.iceberg.exceptions.UnprocessableEntityException;
 import org.apache.iceberg.rest.requests.CreateNamespaceRequest;
 import org.apache.iceberg.rest.requests.UpdateNamespacePropertiesRequest;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The routes for namespaces. Thread-safe. */
 record NamespaceRoutes(TableCatalog catalog) {
@@ -63,7 +65,10 @@ record NamespaceRoutes(TableCatalog catalog) {
     }
 
     private static Response describe(NamespaceName name, Map<String, String> properties) {
-        return ok(object().set("namespace", array(name.levels())).set("properties", object(properties)));
+        // Without a location, Trino creates a table before it writes to it, and then rejects its directory as not
+        // empty.
+        ObjectNode all = object().put("location", TableLocations.urlOf(name)).setAll(object(properties));
+        return ok(object().set("namespace", array(name.levels())).set("properties", all));
     }
 
     private Response delete(RestCall call) throws IOException {
