@@ -119,6 +119,8 @@ class RecoveryKillIT {
                 String name = any(snapshots.keySet());
                 assertFiles(ROOT + "/.snapshot/" + name, snapshots.get(name));
             }
+            // No later write prompts the restarted filers to clean up.
+            if (steps % 50 != 20) killDuringWrite();
             assertSpaceIsReturned();
         }
     }

@@ -116,6 +116,7 @@ public final class FilerGroup implements AutoCloseable {
     // Confined to the periodic task, once it has started.
     private long checkedNanos;
     private long sweptNanos;
+    private boolean hasCommitted;
     private long waitingNanos;
 
     private record Started(ServerAddress self, Namespace namespace, PeriodicTask task) {}
@@ -250,6 +251,12 @@ public final class FilerGroup implements AutoCloseable {
             if (!current.reconcile(current.members().all())) parts.fatal.accept(fencedMessage());
         } catch (KelpException e) {
             LOG.debug("failed to check the filer group at the masters", e);
+        }
+        // The leader discards the uploads of an earlier run once this one has committed, which an idle filer never
+        // would.
+        if (!hasCommitted && current.isAdmitted() && parts.store.lastNumber(Journal.UPLOADS) > 0) {
+            log.commit(log.begin());
+            hasCommitted = true;
         }
         if (!current.isLeader()) return;
         started().namespace.resumeStalledRenames();
