@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.filer.FilerConfig;
@@ -57,14 +58,14 @@ class FullDisksIT {
     FullDisksIT() throws IOException {}
 
     private void start(boolean encodes, int... diskMebibytes) throws Exception {
+        EncodingSettings encoding = new EncodingSettings(
+                encodes ? Map.of("*", new ShardRatio(2, 1)) : Map.of(), 0, Duration.ofHours(1), false, 1);
         ServerAddress master = cluster.add(
                         ClusterBuilder.master(
                                 directory.resolve("master"),
                                 config -> config.with(MasterConfig.DEFAULT_REPLICATION, ReplicaPlacement.parse("001"))
                                         .with(MasterConfig.VOLUME_SIZE_LIMIT_MIB, 100)
-                                        .with(
-                                                MasterConfig.ENCODING,
-                                                new EncodingSettings(Map.of(), 95, Duration.ofHours(1), encodes, 1))),
+                                        .with(MasterConfig.ENCODING, encoding)),
                         encodes ? masterRuntime::environment : runtime::environment)
                 .address();
         for (int mebibytes : diskMebibytes) {
@@ -154,7 +155,7 @@ class FullDisksIT {
     @Test
     @EnabledIfSystemProperty(named = "kelp.eviction.shards", matches = "true")
     void evictedShardsAreRewrittenWithoutDelay() throws Exception {
-        start(true, 48, 48, 48);
+        start(true, 64, 64, 64);
         List<String> live = new ArrayList<>();
         for (int i = 0; i < 170; i++) {
             String path = write((i % 10 == 0 ? "/live/" : "/old/") + i);
@@ -168,10 +169,10 @@ class FullDisksIT {
             }
             return true;
         });
-        assertThat(maxUsedPercent()).isGreaterThan(50);
+        assertThat(maxUsedPercent()).isGreaterThan(38);
 
-        configure(ConfigureRetentionRequest.newBuilder().setStrict(false).setReservePercent(50));
-        Await.until("the reserve is free", Await.MAX_TIMEOUT, () -> maxUsedPercent() < 45);
+        configure(ConfigureRetentionRequest.newBuilder().setStrict(false).setReservePercent(90));
+        Await.until("the shards have shrunk", Await.MAX_TIMEOUT, () -> maxUsedPercent() < 25);
         assertIntact(live);
     }
 
