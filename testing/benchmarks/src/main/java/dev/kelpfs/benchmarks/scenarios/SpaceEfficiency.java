@@ -8,6 +8,7 @@ import dev.kelpfs.benchmarks.runner.Scenario;
 import dev.kelpfs.benchmarks.runner.Unit;
 import dev.kelpfs.benchmarks.runner.Workspace;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.Seed;
 import java.io.File;
 import java.time.Duration;
@@ -57,11 +58,19 @@ final class SpaceEfficiency implements Scenario {
             List<Endpoint> volumes = Servers.volumes(workspace, master, servers);
             new Servers.BlobStore(master, volumes.getFirst()).awaitWritable(workspace, assignment);
             String[] ids = new String[objects];
-            Run.inParallel(objects, i -> {
-                ids[i] =
-                        workspace.http().assign(master.address(), 1, assignment).getFirst();
-                workspace.http().put(volumes.get(i % servers).address(), ids[i], new Seed(i).bytes(OBJECT_BYTES));
-            });
+            // Retry like a client, since a busy machine must not end a measurement of bytes.
+            Run.inParallel(
+                    objects,
+                    i -> Await.until("object " + i + " is stored", Await.MAX_TIMEOUT, () -> {
+                        ids[i] = workspace
+                                .http()
+                                .assign(master.address(), 1, assignment)
+                                .getFirst();
+                        workspace
+                                .http()
+                                .put(volumes.get(i % servers).address(), ids[i], new Seed(i).bytes(OBJECT_BYTES));
+                        return true;
+                    }));
             run.record(name, Unit.RATIO, (double) settledBytes(workspace) / objects / OBJECT_BYTES)
                     .atMost(GOAL);
 
