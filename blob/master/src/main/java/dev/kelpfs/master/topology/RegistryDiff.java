@@ -69,10 +69,13 @@ final class RegistryDiff {
         for (Integer id : registered.replicas().keySet()) {
             if (topology.deletions.has(nodeId, id)) change.addRemovedReplicas(name(nodeId, id));
         }
-        for (RegisteredShards shards : registered.shards().values()) {
-            int deleted = shards.getShardBits() & topology.deletions.shardBits(nodeId, shards.getVolumeId());
-            if (deleted != 0) change.addShards(shards.toBuilder().setShardBits(shards.getShardBits() & ~deleted));
-        }
+        for (RegisteredShards shards : registered.shards().values()) collectDeleted(topology, nodeId, shards, change);
+    }
+
+    private static void collectDeleted(
+            Topology topology, String nodeId, RegisteredShards shards, ChangeRegistry.Builder change) {
+        int deleted = shards.getShardBits() & topology.deletions.shardBits(nodeId, shards.getVolumeId());
+        if (deleted != 0) change.addShards(shards.toBuilder().setShardBits(shards.getShardBits() & ~deleted));
     }
 
     private static void collectReplicas(
@@ -88,11 +91,13 @@ final class RegistryDiff {
             if (known != null && replica.isRegisteredAs(known, limit)) topology.registered(replica);
             else if (change.getReplicasCount() < MAX_REPLICAS) change.addReplicas(replica.registration(limit));
         }
-        // Do not remove replicas yet: the report may be delayed traffic from a dead connection and omit newer volumes.
-        if (!node.stream.isEstablished) return;
+
         for (Map.Entry<Integer, RegisteredReplica> known : registered.entrySet()) {
             int id = known.getKey();
             if (node.replicas.contains(id)) continue;
+            // An early report may be delayed traffic from a dead connection and omit newer volumes. A reported deletion
+            // cannot wait, because the next leader would not know of it.
+            if (!node.stream.isEstablished && !topology.deletions.has(node.id, id)) continue;
             change.addRemovedReplicas(name(node.id, id));
             MissingVolume missing = missing(known.getValue(), id, node.id, nowEpochSeconds);
             if (!topology.deletions.has(node.id, id) && isMissing(topology, node, missing, nowEpochSeconds))
@@ -174,7 +179,9 @@ final class RegistryDiff {
         boolean isIncomplete = !node.stream.hasCompleteShards();
         reported.forEach((id, shards) -> {
             RegisteredShards registeredShards = registered.get(id);
-            int keptBits = isIncomplete && registeredShards != null ? registeredShards.getShardBits() : 0;
+            int keptBits = isIncomplete && registeredShards != null
+                    ? registeredShards.getShardBits() & ~topology.deletions.shardBits(node.id, id)
+                    : 0;
             RegisteredShards expected = keptBits == 0
                     ? shards
                     : shards.toBuilder()
@@ -183,8 +190,11 @@ final class RegistryDiff {
             if (!expected.equals(registeredShards) && change.getShardsCount() < MAX_EC_VOLUMES)
                 change.addShards(expected);
         });
-        if (isIncomplete) return;
         registered.forEach((id, registeredShards) -> {
+            if (isIncomplete) {
+                if (!reported.containsKey(id)) collectDeleted(topology, node.id, registeredShards, change);
+                return;
+            }
             if (!reported.containsKey(id))
                 change.addShards(registeredShards.toBuilder().clearShardBits());
             int lost = registeredShards.getShardBits()

@@ -24,8 +24,10 @@ import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.wire.kelp.ChangeRegistry;
 import dev.kelpfs.wire.kelp.MasterCommand;
+import dev.kelpfs.wire.kelp.RegisteredShards;
 import dev.kelpfs.wire.master.Heartbeat;
 import dev.kelpfs.wire.master.OfDiskType;
+import dev.kelpfs.wire.master.VolumeEcShardInformationMessage;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
 import dev.kelpfs.wire.master.VolumeShortInformationMessage;
 import java.nio.file.Path;
@@ -195,6 +197,60 @@ class RegistryUpdaterTest implements LiveTopology.Listener {
         // Anything that the check proposed is committed before this command.
         log.propose(StateCommands.reserveKeys(1, 0)).get();
         assertThat(isRegistered()).isTrue();
+    }
+
+    /** The next leader would otherwise report the volumes as missing. */
+    @Test
+    void deletionsRightAfterAReconnectAreRegistered() throws Exception {
+        Heartbeat server = Heartbeat.newBuilder()
+                .setIp("10.0.0.1")
+                .setPort(8080)
+                .setId("a")
+                .addLocationUuids("a")
+                .addMaxVolumeCounts(OfDiskType.newBuilder().setNumber(10))
+                .build();
+        VolumeEcShardInformationMessage shards = VolumeEcShardInformationMessage.newBuilder()
+                .setId(2)
+                .setEcIndexBits(0b11)
+                .build();
+        HeartbeatSession stream = new HeartbeatSession(reason -> {}, true);
+        topology.processHeartbeat(
+                stream,
+                server.toBuilder()
+                        .addVolumes(
+                                VolumeInformationMessage.newBuilder().setId(1).setVersion(3))
+                        .addEcShards(shards)
+                        .addEcShards(shards.toBuilder().setId(3))
+                        .build());
+        Await.until(
+                "the volumes are registered",
+                TIMEOUT,
+                () -> isRegistered() && registeredShardBits().size() == 2);
+        // Keep the stream young, however slow the machine is.
+        clockOffsetNanos.set(-TIMEOUT.toNanos());
+
+        topology.processHeartbeat(
+                stream,
+                server.toBuilder()
+                        .addDeletedVolumes(VolumeShortInformationMessage.newBuilder()
+                                .setId(1)
+                                .setVersion(3))
+                        .addDeletedEcShards(shards)
+                        .addDeletedEcShards(shards.toBuilder().setId(3).setEcIndexBits(0b01))
+                        .build());
+
+        Await.until(
+                "only one shard is registered",
+                TIMEOUT,
+                () -> !isRegistered() && registeredShardBits().equals(List.of(0b10)));
+        assertThat(log.<List<?>>read(state -> List.copyOf(state.registry().missing())))
+                .isEmpty();
+    }
+
+    private List<Integer> registeredShardBits() {
+        return log.read(state -> state.registry().shards("a").stream()
+                .map(RegisteredShards::getShardBits)
+                .toList());
     }
 
     private void heartbeat() {
