@@ -253,7 +253,12 @@ public final class VolumeEncoding {
             for (ServerAddress server : cluster.servers().stream()
                     .map(StorageServer::address)
                     .sorted(Comparator.comparing(addresses()::contains))
-                    .toList()) calls.deleteShards(server, EcCalls.ANY_SHARD);
+                    .toList()) {
+                // The shards may have the only record of a deletion, if a replica's server was down.
+                for (ServerAddress replica : addresses())
+                    check.replayDeletions(calls.name(), List.of(server), replica, Long.MAX_VALUE);
+                calls.deleteShards(server, EcCalls.ANY_SHARD);
+            }
             for (VolumeReplica replica : replicas) {
                 if (!replica.info().getReadOnly()) calls.markWritable(replica.address());
             }

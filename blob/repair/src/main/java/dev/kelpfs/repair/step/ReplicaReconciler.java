@@ -6,6 +6,7 @@ import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.step.ReplicaDifferences.Row;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.storage.files.Tombstones;
+import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.wire.volume.VolumeSyncStatusRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,6 +156,35 @@ public final class ReplicaReconciler {
     void copyMissingFiles(VolumeId volume, ServerAddress from, ServerAddress to) throws StepFailedException {
         MissingFiles missingFiles = missingFiles(volume, from, to);
         for (Row row : missingFiles.files()) missingFiles.changes().storeInSecond(row);
+    }
+
+    /**
+     * Applies one replica's deletions to another, except to files that were stored there later than the deleted ones. The
+     * source may be read-only.
+     */
+    void copyDeletions(VolumeId volume, ServerAddress from, ServerAddress to) throws StepFailedException {
+        try (RemoteIndex source = RemoteIndex.fetch(servers, volume, from, random);
+                RemoteIndex target = RemoteIndex.fetch(servers, volume, to, random)) {
+            RecordChanges changes = new RecordChanges(
+                    servers,
+                    volume,
+                    source.status().getCompactionRevision(),
+                    from,
+                    target.status().getCompactionRevision(),
+                    to);
+            for (Row row : ReplicaDifferences.between(source.entries(), target.entries(), Optional.empty())
+                    .deleted()) {
+                int bodyBytes = IndexEntry.bodyBytes(row.second());
+                // The index still has the place of the deleted record, but only a record of equal length can be the
+                // same.
+                long deleted = IndexEntry.of(IndexEntry.offset(row.first()), bodyBytes);
+                if (bodyBytes > 0
+                        && IndexEntry.deleted(deleted) == row.first()
+                        && files.storedNanos(volume, row.keyBits(), deleted, from)
+                                >= files.storedNanos(volume, row.keyBits(), row.second(), to))
+                    changes.deleteInSecond(row);
+            }
+        }
     }
 
     /** Returns the files that have different data and are newer in the first replica. */

@@ -145,6 +145,9 @@ public final class StepRunner {
             boolean isCopied = !step.isWithinServer() && isOn(volume, target);
             // A new holder of the lock may rely on the copy, or on a read-only mark for a move of its own.
             if (isCopied || !freeze.isLeased()) requireLock(mayContinue, volume, target);
+            // A copy that has grown has accepted a write or a deletion, so repair must merge the two.
+            if (isCopied && datBytes(volume, target) > datBytes(volume, source))
+                throw new StepFailedException("volume " + volume + " has already been modified on " + target);
             if (isCopied) delete(volume, target);
             freeze.release();
             return cause;
@@ -279,8 +282,9 @@ public final class StepRunner {
     private void merge(VolumeId volume, ServerAddress surplus, List<ServerAddress> kept) throws StepFailedException {
         for (ServerAddress other : kept) {
             if (VolumeDigest.areEqual(digests.ofReplicas(volume, List.of(surplus, other)))) continue;
-            // After a crash, the surplus replica may hold a file that never reached the other replicas.
+            // After a crash, the surplus replica may hold a file or a deletion that never reached the other replicas.
             reconciler.copyMissingFiles(volume, surplus, other);
+            reconciler.copyDeletions(volume, surplus, other);
             compare(volume, surplus, other);
         }
     }
