@@ -3,6 +3,8 @@ package dev.kelpfs.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kelpfs.disk.memory.MemoryDisk;
+import dev.kelpfs.master.repair.EncodingSettings;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
@@ -16,7 +18,8 @@ import dev.kelpfs.wire.master.VolumeInformationMessage;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.util.concurrent.Callable;
+import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -64,8 +67,6 @@ class ErasureCodedVolumesIT {
     @Test
     void automaticEncodingStaysOffBesideASeaweedFsServer() throws Exception {
         try (MasterHarness harness = new MasterHarness()) {
-            Callable<String> obstacle = () ->
-                    harness.masters().health(HealthRequest.getDefaultInstance()).getAutoEncodingObstacle();
             harness.masters()
                     .changeRepairs(ChangeRepairsRequest.newBuilder()
                             .setAutoEncodes(true)
@@ -73,19 +74,46 @@ class ErasureCodedVolumesIT {
             Await.until(
                     "automatic erasure coding is on",
                     Await.MAX_TIMEOUT,
-                    () -> obstacle.call().isEmpty());
+                    () -> obstacle(harness).isEmpty());
 
             harness.connected("a", "r1", 10);
             Await.until(
                     "the server turns it off",
                     Await.MAX_TIMEOUT,
-                    () -> obstacle.call().equals("volume server a runs SeaweedFS"));
+                    () -> obstacle(harness).equals("volume server a runs SeaweedFS"));
             harness.restart();
             Await.until(
                     "it stays off while the server is down",
                     Await.MAX_TIMEOUT,
-                    () -> obstacle.call().equals("volume server a runs SeaweedFS"));
+                    () -> obstacle(harness).equals("volume server a runs SeaweedFS"));
         }
+    }
+
+    @Test
+    void automaticEncodingIsOptInForAdoptedVolumes() throws Exception {
+        try (MasterHarness harness = new MasterHarness()) {
+            assertThat(obstacle(harness)).as("a new cluster").isEmpty();
+            FakeVolumeServer server = harness.server("a", "dc1", "r1", 10);
+            server.addVolume(volume(5, "a"));
+            server.join(harness.address());
+            Await.until(
+                    "it is turned off",
+                    Await.MAX_TIMEOUT,
+                    () -> obstacle(harness).equals("it is not enabled for this cluster"));
+        }
+    }
+
+    @Test
+    void flagTurnsAutomaticEncodingOff() throws Exception {
+        EncodingSettings off = new EncodingSettings(Map.of(), 95, Duration.ofHours(1), false, 0);
+        try (MasterHarness harness =
+                new MasterHarness(new MemoryDisk(), config -> config.with(MasterConfig.ENCODING, off))) {
+            assertThat(obstacle(harness)).contains("-autoEncode=false");
+        }
+    }
+
+    private static String obstacle(MasterHarness harness) {
+        return harness.masters().health(HealthRequest.getDefaultInstance()).getAutoEncodingObstacle();
     }
 
     @Test

@@ -704,6 +704,9 @@ class ConsoleIT {
             assertThat(browser.open(master + "/dir/assign?collection=pair&replication=001")
                             .body())
                     .contains("fid");
+            assertThat(Browser.text(browser.open("")))
+                    .containsPattern("Volumes hold .+ in .+ on disk, of which .+ is garbage")
+                    .containsPattern("Some data is on a single disk|No volume holds data yet");
             server.close();
             Await.until(
                     "the server is down",

@@ -220,6 +220,18 @@ class ErasureCodingIT {
             assertThat(cluster.shell("ec.encode -ratio=6+3 -apply=false -o=json -volumeId=" + files.volume())
                             .out())
                     .contains("\"ratio\":\"6+3\",\"servers\":5,\"survives\":{\"servers\":1,");
+            for (String ratio : List.of("6+0", "0+3", "12+4", "six")) {
+                assertThat(cluster.shell("lock; ec.encode -ratio=" + ratio + " -volumeId=" + files.volume())
+                                .err())
+                        .contains("-ratio: ");
+            }
+            assertThat(cluster.shell("lock; ec.encode -ratio=9+1 -volumeId=" + files.volume())
+                            .err())
+                    .contains("a single server failure would lose");
+            assertThat(files.onDisk("\\.ec.*")).as("after rejected commands").isEmpty();
+            assertThat(cluster.topology().toString())
+                    .as("after rejected commands")
+                    .doesNotContain("read_only: true");
             assertThat(files.onDisk("\\.dat"))
                     .as("the plain volume after a dry run")
                     .hasSize(1);

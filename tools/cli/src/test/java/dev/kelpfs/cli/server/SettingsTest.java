@@ -13,6 +13,8 @@ import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.Durability;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.Configuration;
+import dev.kelpfs.disk.ForwardingDisk;
+import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.filer.FilerConfig;
 import dev.kelpfs.filer.http.HttpSettings;
 import dev.kelpfs.flags.CommandLine;
@@ -41,6 +43,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -51,6 +54,10 @@ class SettingsTest {
     private final FakeWorld world = new FakeWorld();
 
     private Invocation invocation(Command command, String... arguments) {
+        return invocation(world, command, arguments);
+    }
+
+    private static Invocation invocation(FakeWorld world, Command command, String... arguments) {
         ParseResult read =
                 new CommandLine(command.flags(), Map.of(), world.context().files()).read(List.of(arguments));
         assertThat(read).isInstanceOf(ParseResult.Parsed.class);
@@ -112,6 +119,24 @@ class SettingsTest {
         world.disk.deleteTree(Path.of("/a"));
         assertThatThrownBy(onDisks(flags)::master).hasMessageContaining("holds the metadata, but /a is missing");
         assertThatThrownBy(onDisks(flags)::filer).hasMessageContaining("holds the metadata, but /a is missing");
+    }
+
+    @Test
+    void miniMakesThreeDevicesFailureDomainsByDefault() throws Exception {
+        assertThat(disksOfMini("/a,/b,/c")).isPresent();
+        assertThat(disksOfMini("/a/1,/a/2,/b")).as("two devices").isEmpty();
+    }
+
+    /** Each directory in the root is the mount point of a device. */
+    private Optional<DiskServers> disksOfMini(String directories) throws StartException {
+        FakeWorld machine = new FakeWorld(new ForwardingDisk(new MemoryDisk()) {
+            @Override
+            public Optional<Object> device(Path path) {
+                return Optional.of(path.getNameCount() == 0 ? "" : path.getName(0));
+            }
+        });
+        Invocation flags = invocation(machine, MiniCommand.COMMAND, "-ip=localhost", "-dir=" + directories);
+        return new CombinedSettings(new ServerSetup(flags, Configuration.of(machine.environment))).disks();
     }
 
     @Test
