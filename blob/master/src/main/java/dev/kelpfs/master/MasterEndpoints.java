@@ -216,6 +216,7 @@ final class MasterEndpoints {
     /** Updates the address once the bound ports are known. */
     void setListenAddress(ServerAddress bound) {
         address = bound;
+        masters.setListenAddress(bound);
         leadership.setListenAddress(bound);
         LeaderTerm term = lifecycle.current();
         if (term != null) term.controller.leadership.setListenAddress(bound);

@@ -36,6 +36,9 @@ public interface MasterQuorum extends AutoCloseable {
     /** Returns the replicated state, which is closed with this object. */
     StateLog log();
 
+    /** Replaces the placeholder address of a standalone master on ephemeral ports. Called before {@link #start}. */
+    default void setListenAddress(ServerAddress bound) {}
+
     /** Starts background communication with the other masters. Called once the ports are open. */
     void start();
 

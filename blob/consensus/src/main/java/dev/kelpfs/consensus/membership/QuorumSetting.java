@@ -38,4 +38,10 @@ public record QuorumSetting(
     public boolean isStandalone() throws IOException {
         return peers.size() == 1 && !StoredIdentity.isClusterMember(disk, directory);
     }
+
+    /** Returns the settings of a master without peers that has bound another address. */
+    QuorumSetting withAddress(ServerAddress bound) {
+        return new QuorumSetting(
+                directory, bound, List.of(bound), bootstrap, election, disk, ticker, random, channels, threads);
+    }
 }

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 final class StandaloneQuorum implements MasterQuorum {
     private static final Logger LOG = LoggerFactory.getLogger(StandaloneQuorum.class);
 
-    private final QuorumSetting setting;
+    private volatile QuorumSetting setting;
     private final PendingLog log = new PendingLog();
     private final RaftTransportService raftService = new RaftTransportService();
     private final boolean founded;
@@ -127,6 +127,11 @@ final class StandaloneQuorum implements MasterQuorum {
     @Override
     public StateLog log() {
         return log;
+    }
+
+    @Override
+    public void setListenAddress(ServerAddress bound) {
+        setting = setting.withAddress(bound);
     }
 
     @Override
