@@ -154,6 +154,7 @@ enum RpcPermissions {
               Encode always
               Decode always
               Delete always
+              FindDeletion always
             kelp_pb.Masters
               Introduce always
               Join always

@@ -40,10 +40,12 @@ import dev.kelpfs.volume.copy.CopyTargetService;
 import dev.kelpfs.volume.copy.FileFetcher;
 import dev.kelpfs.volume.copy.ReplicaService;
 import dev.kelpfs.volume.copy.StagedVolumes;
+import dev.kelpfs.volume.ec.DeletionQueries;
 import dev.kelpfs.volume.ec.EcRpcs;
 import dev.kelpfs.volume.ec.EncodingService;
 import dev.kelpfs.volume.ec.ErasureCodedVolumes;
 import dev.kelpfs.volume.ec.MasterShardLookups;
+import dev.kelpfs.volume.ec.MissedDeletions;
 import dev.kelpfs.volume.ec.ShardLocations;
 import dev.kelpfs.volume.file.FileErrors;
 import dev.kelpfs.volume.file.FileRoutes;
@@ -105,6 +107,8 @@ final class VolumeServerParts {
     private final PeerClient peers;
     private final FileFetcher fetcher;
     private final ErasureCodedVolumes ecVolumes;
+    private final DeletionQueries deletionQueries;
+    private final MissedDeletions missedDeletions;
     private final ScrubMetrics scrubs;
     private final CorruptRecords corruptRecords;
     private final RecordHealing healing;
@@ -126,7 +130,17 @@ final class VolumeServerParts {
         this.locations = volumeLocations();
         this.peers = peerClient();
         this.fetcher = new FileFetcher(environment.disk(), server.channels(), environment.ticker());
-        this.ecVolumes = createEcVolumes();
+        ShardLocations shardLocations =
+                new ShardLocations(new MasterShardLookups(masterLookups()), environment.ticker());
+        this.ecVolumes = createEcVolumes(shardLocations);
+        this.deletionQueries = new DeletionQueries(store, environment.disk(), server.channels());
+        this.missedDeletions = server.addComponent(new MissedDeletions(
+                config.get(VolumeServerConfig.MASTERS).isEmpty() ? List::of : store::volumes,
+                deletionQueries,
+                masterLookups(),
+                shardLocations,
+                master::self,
+                environment.ticker()));
         this.scrubs = new ScrubMetrics(metrics, environment.clock());
         this.corruptRecords = CorruptRecords.open(
                 store,
@@ -139,7 +153,10 @@ final class VolumeServerParts {
                 out -> out.call((double) corruptRecords.count()));
         this.healing = server.addComponent(
                 new RecordHealing(store, corruptRecords, locations, master::self, server.channels(), scrubs).start());
-        master.onAccepted(ecVolumes::reconnected);
+        master.onAccepted(() -> {
+            ecVolumes.reconnected();
+            missedDeletions.reconnected();
+        });
         store.onSpaceChange(master::volumesChanged);
         server.addComponent(DiskWatchdog.start(store.newProbes(), environment.ticker()));
     }
@@ -184,7 +201,7 @@ final class VolumeServerParts {
                 new VolumeFreezes(store, locations, new ReadOnlyMarker(marks, master), state, environment.ticker());
         server.addComponent(freezes);
         server.grpc(administration(state, staged, shards, marks));
-        server.grpc(withInterceptors(new EncodingService(store.shards(), shards), state));
+        server.grpc(withInterceptors(new EncodingService(store.shards(), shards, deletionQueries), state));
         server.grpc(new ReplicaService(
                 store,
                 this::corruption,
@@ -203,6 +220,7 @@ final class VolumeServerParts {
                         options -> http(options, metrics, Set.of()).withTls(Optional.empty())));
         server.http(adminRoutes(files), options -> http(options, metrics, StatusRoutes.paths()));
         ServerAddress address = server.listen();
+        missedDeletions.listening();
         startHeartbeat(address);
         tiered.start();
         Deregistration deregistration = server.addComponent(new Deregistration(
@@ -293,6 +311,7 @@ final class VolumeServerParts {
                 new FileServices.Volumes(
                         store,
                         ecVolumes,
+                        missedDeletions,
                         checksums,
                         healing,
                         directories.toList(),
@@ -359,14 +378,13 @@ final class VolumeServerParts {
         return new MasterLookups(master::master, master::ownMasters, server.channels(), environment.ticker());
     }
 
-    private ErasureCodedVolumes createEcVolumes() {
-        MasterShardLookups masters = new MasterShardLookups(masterLookups());
+    private ErasureCodedVolumes createEcVolumes(ShardLocations shardLocations) {
         return new ErasureCodedVolumes(
                 store,
                 server.channels(),
                 fetcher,
-                new ShardLocations(masters, environment.ticker()),
-                masters::plainReplicas,
+                shardLocations,
+                new MasterShardLookups(masterLookups())::plainReplicas,
                 master::self,
                 environment.ticker(),
                 config.get(VolumeServerConfig.SCRUB_BYTES_PER_SECOND));
@@ -390,7 +408,7 @@ final class VolumeServerParts {
                         master::isLeaving,
                         metrics.vacuums(),
                         environment.ticker()),
-                new NeedleRpcs(store, environment.clock()),
+                new NeedleRpcs(store, missedDeletions, environment.clock()),
                 new ScrubRpcs(
                         store,
                         config.get(VolumeServerConfig.SCRUB_BYTES_PER_SECOND),
@@ -407,7 +425,7 @@ final class VolumeServerParts {
                 service,
                 new SettingsService(store, state, master, locations),
                 new CopySourceService(store, environment.disk()),
-                new QueryService(store),
+                new QueryService(store, missedDeletions),
                 new TierService(store, storeEnvironment(), tiered, master::volumesChanged),
                 CopyTargetService.of(
                         store,

@@ -235,13 +235,12 @@ class KilledConversionsIT {
         trap = Optional.empty();
         if (chosen.step > 0 && current.steps.get() >= chosen.step) {
             Optional<VolumeCluster.Server> victim = current.sprung.join().server;
-            Optional<FileId> missed = tryToDelete(victim);
+            tryToDelete(victim);
             if (victim.isPresent()) victim.get().start();
             else startMaster();
-            // A replica that was down applies the deletion only when the conversion resumes: docs/erasure-coding.md.
-            if (victim.isEmpty()) missed.ifPresent(deleted::add);
+
             assertAsStored("after the restart");
-            if (victim.isPresent()) missed.ifPresent(deleted::add);
+
             if (victim.isPresent()) {
                 // A leader waits ten minutes before it repeats a task that has failed; its successor does not.
                 cluster.masterProcess().kill();
@@ -353,17 +352,16 @@ class KilledConversionsIT {
         });
     }
 
-    /** Deletes a file while the victim is down. Returns empty if that fails, so the file may or may not exist. */
-    private Optional<FileId> tryToDelete(Optional<VolumeCluster.Server> victim) throws InterruptedException {
+    /** Deletes a file while the victim is down. If that fails, the file may or may not exist. */
+    private void tryToDelete(Optional<VolumeCluster.Server> victim) throws InterruptedException {
         FileId id = live.keySet().iterator().next();
         live.remove(id);
         VolumeCluster.Server running = servers.get(victim.equals(Optional.of(servers.getFirst())) ? 1 : 0);
         try {
-            if (http.delete(running.address() + "/" + id).status() == 202) return Optional.of(id);
+            if (http.delete(running.address() + "/" + id).status() == 202) deleted.add(id);
         } catch (IOException e) {
             System.out.println("the deletion of " + id + " got no response: " + e);
         }
-        return Optional.empty();
     }
 
     /** A 404 is the response to a retry. */

@@ -20,9 +20,8 @@ final class ReadOnlyMarks {
     private final Ttl ttl;
     private final VolumeHealth health;
     private final Optional<TierObject> tierObject;
-    /** The contents of the info file. */
-    @GuardedBy("this")
-    private VolumeInfo info;
+    /** The contents of the info file. Written under this object's lock. */
+    private volatile VolumeInfo info;
 
     ReadOnlyMarks(VolumeContext context, Path vif, Ttl ttl, VolumeHealth health, VolumeInfo info) {
         this.context = context;
@@ -69,6 +68,11 @@ final class ReadOnlyMarks {
     /** See {@link Volume#saveReplication}. */
     synchronized void saveReplication(ReplicaPlacement placement) throws IOException {
         save(info.withReplication(placement.toString()));
+    }
+
+    /** See {@link Volume#info}. */
+    VolumeInfo info() {
+        return info;
     }
 
     /** See {@link Volume#tierObject}. */

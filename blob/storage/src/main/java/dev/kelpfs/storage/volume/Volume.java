@@ -119,6 +119,11 @@ public final class Volume {
         return placement;
     }
 
+    /** Returns the contents of the info file. Never blocks. */
+    public VolumeInfo info() {
+        return marks.info();
+    }
+
     /** Returns the object that holds the data file, if the volume is tiered. */
     public Optional<TierObject> tierObject() {
         return marks.tierObject();

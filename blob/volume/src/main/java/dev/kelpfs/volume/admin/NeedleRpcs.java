@@ -17,6 +17,7 @@ import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.FoundNeedle;
 import dev.kelpfs.storage.volume.Volume;
+import dev.kelpfs.volume.ec.MissedDeletions;
 import dev.kelpfs.wire.volume.ReadNeedleBlobRequest;
 import dev.kelpfs.wire.volume.ReadNeedleBlobResponse;
 import dev.kelpfs.wire.volume.ReadNeedleMetaRequest;
@@ -44,10 +45,12 @@ public final class NeedleRpcs {
     private static final int MAX_BODY_BYTES = (1 << 30) - (1 << 20);
 
     private final Store store;
+    private final MissedDeletions missedDeletions;
     private final InstantSource clock;
 
-    public NeedleRpcs(Store store, InstantSource clock) {
+    public NeedleRpcs(Store store, MissedDeletions missedDeletions, InstantSource clock) {
         this.store = store;
+        this.missedDeletions = missedDeletions;
         this.clock = clock;
     }
 
@@ -122,7 +125,7 @@ public final class NeedleRpcs {
         VolumeId id = new VolumeId(request.getVolumeId());
         Volume volume = store.volume(id).orElseThrow(() -> volumeNotFound("volume not found: " + id));
         NeedleKey key = new NeedleKey(request.getNeedleId());
-        if (!(volume.find(key) instanceof FindResult.Hit hit))
+        if (!(missedDeletions.find(volume, key) instanceof FindResult.Hit hit))
             throw failed("needle " + key + " not found in volume " + id);
         try (FoundNeedle needle = hit.needle()) {
             NeedleMetadata metadata = needle.verify();

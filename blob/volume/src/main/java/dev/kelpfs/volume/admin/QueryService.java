@@ -23,6 +23,7 @@ import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.FoundNeedle;
 import dev.kelpfs.storage.volume.PinnedFiles;
 import dev.kelpfs.storage.volume.Volume;
+import dev.kelpfs.volume.ec.MissedDeletions;
 import dev.kelpfs.volume.grpc.LongTaskThreads;
 import dev.kelpfs.wire.volume.QueriedStripe;
 import dev.kelpfs.wire.volume.QueryRequest;
@@ -44,10 +45,12 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
     private static final int MAX_CONCURRENT = 16;
 
     private final Store store;
+    private final MissedDeletions missedDeletions;
     private final LongTaskThreads threads = new LongTaskThreads("queries are", MAX_CONCURRENT);
 
-    public QueryService(Store store) {
+    public QueryService(Store store, MissedDeletions missedDeletions) {
         this.store = store;
+        this.missedDeletions = missedDeletions;
     }
 
     /**
@@ -97,13 +100,15 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
         return store.volume(id).orElseThrow(() -> volumeNotFound("not found volume id " + id));
     }
 
-    private static void sendAll(Volume volume, StreamingResponse<ReadAllNeedlesResponse> response)
+    private void sendAll(Volume volume, StreamingResponse<ReadAllNeedlesResponse> response)
             throws StatusException, IOException {
         try (PinnedFiles files =
                 volume.pinFiles().orElseThrow(() -> volumeNotFound("not found volume id " + volume.id()))) {
             long rows = Math.min(files.expected().idx(), files.found().idx()) / IndexRow.BYTES;
             RowsByOffset.walk(files.idx(), rows, (_, keyBits, entry) -> {
-                if (!IndexEntry.isLive(entry) || !files.isLive(keyBits, entry)) return;
+                if (!IndexEntry.isLive(entry)
+                        || !files.isLive(keyBits, entry)
+                        || missedDeletions.has(volume, new NeedleKey(keyBits))) return;
                 Optional<RawRecord> record =
                         volume.records().recordAt(IndexEntry.offset(entry), IndexEntry.bodyBytes(entry));
                 if (record.isEmpty()) return;
@@ -141,7 +146,7 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
         } catch (IllegalArgumentException e) {
             throw failed("\"" + text + "\" is not a valid file id: " + e.getMessage());
         }
-        if (!(mounted(id.volume()).find(id.key()) instanceof FindResult.Hit hit))
+        if (!(missedDeletions.find(mounted(id.volume()), id.key()) instanceof FindResult.Hit hit))
             throw failed("file " + text + " was not found");
         try (FoundNeedle needle = hit.needle()) {
             NeedleRecord record = needle.readRecord();

@@ -8,6 +8,8 @@ import dev.kelpfs.storage.ec.EcStore;
 import dev.kelpfs.storage.ec.EcVolume;
 import dev.kelpfs.wire.kelp.DecodeRequest;
 import dev.kelpfs.wire.kelp.DecodeResponse;
+import dev.kelpfs.wire.kelp.DeletionQuery;
+import dev.kelpfs.wire.kelp.DeletionStatus;
 import dev.kelpfs.wire.kelp.EncodeRequest;
 import dev.kelpfs.wire.kelp.EncodeResponse;
 import dev.kelpfs.wire.kelp.EncodedDeletions;
@@ -31,10 +33,12 @@ public final class EncodingService extends EncodingsGrpc.EncodingsImplBase {
 
     private final EcStore shards;
     private final EcRpcs rpcs;
+    private final DeletionQueries deletions;
 
-    public EncodingService(EcStore shards, EcRpcs rpcs) {
+    public EncodingService(EcStore shards, EcRpcs rpcs, DeletionQueries deletions) {
         this.shards = shards;
         this.rpcs = rpcs;
+        this.deletions = deletions;
     }
 
     @Override
@@ -73,6 +77,11 @@ public final class EncodingService extends EncodingsGrpc.EncodingsImplBase {
             rpcs.delete(new VolumeId(request.getVolumeId()), request.getKeysList());
             return EncodedDeletionsRecorded.getDefaultInstance();
         });
+    }
+
+    @Override
+    public void findDeletion(DeletionQuery request, StreamObserver<DeletionStatus> out) {
+        respond(out, () -> deletions.answer(request));
     }
 
     @Override

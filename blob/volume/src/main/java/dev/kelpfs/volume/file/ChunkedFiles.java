@@ -11,6 +11,7 @@ import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.FoundNeedle;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.volume.ec.ErasureCodedVolume;
+import dev.kelpfs.volume.ec.MissedDeletions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -25,13 +26,20 @@ import java.util.Optional;
  */
 final class ChunkedFiles {
     private final Store store;
+    private final MissedDeletions missedDeletions;
     private final RecordContents contents;
     private final PeerChunks peers;
     private final ManifestMemory memory;
 
-    ChunkedFiles(Store store, RecordContents contents, PeerChunks peers, ManifestMemory memory) {
+    ChunkedFiles(
+            Store store,
+            MissedDeletions missedDeletions,
+            RecordContents contents,
+            PeerChunks peers,
+            ManifestMemory memory) {
         this.memory = memory;
         this.store = store;
+        this.missedDeletions = missedDeletions;
         this.contents = contents;
         this.peers = peers;
     }
@@ -165,6 +173,7 @@ final class ChunkedFiles {
 
     private ContentSource openLocal(Volume volume, FileId id, ChunkManifest.Chunk chunk, ManifestPath path)
             throws IOException, InterruptedException {
+        if (missedDeletions.has(volume, id.key())) throw missing(id);
         if (!(volume.find(id.key()) instanceof FindResult.Hit(var needle))) {
             // Another replica may have the chunk if the write failed only on this server or happened while this server
             // was down.

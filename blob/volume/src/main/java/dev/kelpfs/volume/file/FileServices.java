@@ -10,6 +10,7 @@ import dev.kelpfs.image.UploadRotation;
 import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.volume.BlockChecksumCache;
 import dev.kelpfs.volume.ec.ErasureCodedVolumes;
+import dev.kelpfs.volume.ec.MissedDeletions;
 import dev.kelpfs.volume.location.MasterLookups;
 import dev.kelpfs.volume.location.ReplicaLocator;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
@@ -36,6 +37,7 @@ public record FileServices(
      * This server's volumes.
      *
      * @param ecVolumes the erasure-coded volumes with a shard on this server
+     * @param missedDeletions must be consulted before a regular replica serves a file
      * @param checksums the block checksums of recently read records
      * @param healing restores corrupt records from other replicas
      * @param directories the data directories, which are redacted from error messages sent to clients
@@ -44,6 +46,7 @@ public record FileServices(
     public record Volumes(
             Store store,
             ErasureCodedVolumes ecVolumes,
+            MissedDeletions missedDeletions,
             BlockChecksumCache checksums,
             RecordHealing healing,
             List<Path> directories,
@@ -106,7 +109,14 @@ public record FileServices(
     public FileServices withStore(Store other, VolumeMetrics separateMetrics) {
         TokenKey noKey = new TokenKey("", 0, environment.clock);
         return new FileServices(
-                new Volumes(other, volumes.ecVolumes, volumes.checksums, volumes.healing, volumes.directories, true),
+                new Volumes(
+                        other,
+                        volumes.ecVolumes,
+                        volumes.missedDeletions,
+                        volumes.checksums,
+                        volumes.healing,
+                        volumes.directories,
+                        true),
                 new Access(WhiteList.of(List.of()), noKey, noKey),
                 limits,
                 cluster,
@@ -116,7 +126,12 @@ public record FileServices(
     }
 
     ChunkedFiles chunks() {
-        return new ChunkedFiles(volumes.store, new RecordContents(this), cluster.chunkHolders, content.manifests);
+        return new ChunkedFiles(
+                volumes.store,
+                volumes.missedDeletions,
+                new RecordContents(this),
+                cluster.chunkHolders,
+                content.manifests);
     }
 
     ImageResponses imageResponses() {

@@ -24,6 +24,7 @@ import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.volume.ec.ErasureCodedVolumes;
+import dev.kelpfs.volume.ec.MissedDeletions;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
 import dev.kelpfs.volume.replication.ReplicaWrite;
 import io.netty.buffer.ByteBuf;
@@ -50,6 +51,7 @@ public final class InProcessFiles {
     private static final int INTERNAL_ERROR = 500;
 
     private final Store store;
+    private final MissedDeletions missedDeletions;
     private final RecordAppender appender;
     private final ReplicaSender replicas;
     private final RecordReads records;
@@ -69,6 +71,7 @@ public final class InProcessFiles {
             InFlightLimiter uploads,
             InFlightLimiter downloads) {
         this.store = services.volumes().store();
+        this.missedDeletions = services.volumes().missedDeletions();
         this.ecVolumes = services.volumes().ecVolumes();
         this.appender = appender;
         this.replicas = new ReplicaSender(services);
@@ -206,7 +209,9 @@ public final class InProcessFiles {
      */
     public void read(
             Exchange exchange, FileId id, Function<ByteBuf, Optional<Response>> responder, BlockingHandler fallback) {
-        Optional<Volume> volume = downloads.isLimited() ? Optional.empty() : store.volume(id.volume());
+        Optional<Volume> volume = downloads.isLimited()
+                ? Optional.empty()
+                : store.volume(id.volume()).filter(missedDeletions::isCurrent);
         if (volume.isEmpty() || !(volume.get().find(id.key()) instanceof FindResult.Hit(var needle))) {
             exchange.offload(fallback);
             return;

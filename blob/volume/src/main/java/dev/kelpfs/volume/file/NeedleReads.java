@@ -15,10 +15,13 @@ import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.FoundNeedle;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.volume.ec.ErasureCodedVolumes;
+import dev.kelpfs.volume.ec.MissedDeletions;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Handles GET and HEAD for a file. A record of up to {@value #MAX_BUFFERED_RECORD_BYTES} bytes is read in one piece, on
@@ -29,6 +32,8 @@ import java.util.Optional;
  * are rejected before they wait; in SeaweedFS, requests with a bad token or for missing files wait first.
  */
 final class NeedleReads implements EventLoopHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(NeedleReads.class);
+
     /** Records up to this size are held in memory while they are sent. */
     static final int MAX_BUFFERED_RECORD_BYTES = 128 << 10;
 
@@ -39,6 +44,7 @@ final class NeedleReads implements EventLoopHandler {
     private static final int SMALL_RECORD_BYTES = 16 << 10;
 
     private final Store store;
+    private final MissedDeletions missedDeletions;
     private final TokenVerifier tokens;
     private final FileResponses responses;
     private final RemoteReads remoteReads;
@@ -58,6 +64,7 @@ final class NeedleReads implements EventLoopHandler {
         this.records = records;
         this.limiter = limiter;
         this.store = services.volumes().store();
+        this.missedDeletions = services.volumes().missedDeletions();
         this.tokens = services.readTokens();
         this.responses = responses;
         this.remoteReads = remoteReads;
@@ -85,7 +92,8 @@ final class NeedleReads implements EventLoopHandler {
         Optional<Volume> volume = store.volume(id.volume());
         if (volume.isPresent()) {
             PlainRead plain = new PlainRead(readRequest, volume.get());
-            if (limiter.isLimited()) exchange.offload(_ -> readLimited(exchange, plain));
+            if (!missedDeletions.isCurrent(volume.get())) exchange.offload(_ -> readSuspect(exchange, plain));
+            else if (limiter.isLimited()) exchange.offload(_ -> readLimited(exchange, plain));
             else read(exchange, plain);
             return;
         }
@@ -142,6 +150,19 @@ final class NeedleReads implements EventLoopHandler {
         });
     }
 
+    /** Serves a read from a replica that may have missed the file's deletion. */
+    private Response readSuspect(Exchange exchange, PlainRead plain) throws InterruptedException {
+        try {
+            if (!plain.readRequest.query.readDeleted() && missedDeletions.has(plain.volume, plain.readRequest.id.key()))
+                return notFound(plain);
+        } catch (IOException e) {
+            LOG.debug("{}: {}", plain.readRequest.id, e.getMessage());
+            return Response.error(
+                    503, "volume " + plain.volume.id() + " may have missed deletions, and could not confirm the file");
+        }
+        return readLimited(exchange, plain);
+    }
+
     /**
      * Serves a read subject to the concurrent download limit. Above the limit, the read is forwarded to another replica
      * if possible and waits otherwise. The response is always streamed, so that the reserved bytes can be released when
@@ -162,6 +183,7 @@ final class NeedleReads implements EventLoopHandler {
                 return remote.get();
             }
         }
+        if (!limiter.isLimited()) return readStreamed(exchange, plain, () -> {});
         limiter.acquire(bytes, request::isAbandoned);
         return readStreamed(exchange, plain, () -> limiter.release(bytes));
     }

@@ -12,6 +12,7 @@ import dev.kelpfs.storage.volume.FoundNeedle;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.volume.ec.ErasureCodedVolume;
 import dev.kelpfs.volume.ec.ErasureCodedVolumes;
+import dev.kelpfs.volume.ec.MissedDeletions;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -24,12 +25,14 @@ final class OpenRecords {
     private static final int BUFFERED_BYTES = NeedleReads.MAX_BUFFERED_RECORD_BYTES;
 
     private final Store store;
+    private final MissedDeletions missedDeletions;
     private final ErasureCodedVolumes ecVolumes;
     private final RecordContents contents;
     private final InstantSource clock;
 
     OpenRecords(FileServices services) {
         this.store = services.volumes().store();
+        this.missedDeletions = services.volumes().missedDeletions();
         this.ecVolumes = services.volumes().ecVolumes();
         this.contents = new RecordContents(services);
         this.clock = services.environment().clock();
@@ -59,7 +62,7 @@ final class OpenRecords {
 
     private Optional<UncompressedContent> open(Volume volume, FileId id, ExpectedChunk expected, Runnable onClose)
             throws IOException {
-        if (!(volume.find(id.key()) instanceof FindResult.Hit(var needle))) return Optional.empty();
+        if (!(missedDeletions.find(volume, id.key()) instanceof FindResult.Hit(var needle))) return Optional.empty();
         if (needle.isEmpty()) {
             needle.close();
             return Optional.empty();

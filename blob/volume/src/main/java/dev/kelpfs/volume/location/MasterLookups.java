@@ -13,8 +13,10 @@ import dev.kelpfs.wire.master.SeaweedGrpc;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -38,11 +40,41 @@ public record MasterLookups(
 
     /** Timeout of a preliminary attempt, so that a silent leader does not hold up the writes that need the lookup. */
     private static final Duration FIRST_TIMEOUT = Duration.ofMillis(400);
+
+    private static final int VOLUMES_PER_LOOKUP = 1000;
+
     /**
      * Looks up the volume on each master in turn, and returns {@link LocationResult.Unknown} if none responds in time.
      */
     public LocationResult lookup(VolumeId volume) {
         return ask(stub -> lookup(stub, volume), LocationResult.Unknown::new);
+    }
+
+    /** Looks up many volumes. The result omits those without a known location, and those for which no master responds. */
+    public Map<VolumeId, List<ReplicaLocation>> lookupAll(List<VolumeId> volumes) {
+        Map<VolumeId, List<ReplicaLocation>> found = new HashMap<>();
+        for (int from = 0; from < volumes.size(); from += VOLUMES_PER_LOOKUP) {
+            List<VolumeId> batch = volumes.subList(from, Math.min(volumes.size(), from + VOLUMES_PER_LOOKUP));
+            found.putAll(ask(stub -> lookupAll(stub, batch), _ -> Map.of()));
+        }
+        return found;
+    }
+
+    private static Map<VolumeId, List<ReplicaLocation>> lookupAll(
+            SeaweedGrpc.SeaweedBlockingStub stub, List<VolumeId> volumes) {
+        LookupVolumeRequest.Builder request = LookupVolumeRequest.newBuilder();
+        for (VolumeId volume : volumes) request.addVolumeOrFileIds(volume.toString());
+        Map<VolumeId, List<ReplicaLocation>> found = new HashMap<>();
+        for (LookupVolumeResponse.VolumeIdLocation volume :
+                stub.lookupVolume(request.build()).getVolumeIdLocationsList()) {
+            if (volume.getLocationsCount() == 0) continue;
+            found.put(
+                    VolumeId.parse(volume.getVolumeOrFileId()),
+                    volume.getLocationsList().stream()
+                            .map(MasterLookups::toReplicaLocation)
+                            .toList());
+        }
+        return found;
     }
 
     /**

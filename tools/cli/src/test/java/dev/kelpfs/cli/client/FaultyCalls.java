@@ -12,7 +12,9 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -43,6 +45,7 @@ final class FaultyCalls implements AutoCloseable {
     private final RpcChannels channels = new RpcChannels(Channel::new);
     private volatile boolean clientIsDead;
     private volatile boolean hasEncodings = true;
+    private final Map<String, Callable<?>> actions = new ConcurrentHashMap<>();
 
     /**
      * Creates a fault injector.
@@ -63,6 +66,21 @@ final class FaultyCalls implements AutoCloseable {
     FaultyCalls withoutEncodings() {
         hasEncodings = false;
         return this;
+    }
+
+    /** Runs an action before the first call of a method. */
+    FaultyCalls before(String method, Callable<?> action) {
+        actions.put(method, action);
+        return this;
+    }
+
+    private void runAction(String method) {
+        Callable<?> action = actions.remove(method);
+        try {
+            if (action != null) action.call();
+        } catch (Exception e) {
+            throw new AssertionError("the action before " + method + " failed", e);
+        }
     }
 
     /** Returns the number of calls so far. */
@@ -106,6 +124,7 @@ final class FaultyCalls implements AutoCloseable {
                                         .setFullMethodName("none.None/None")
                                         .build(),
                                 options);
+            runAction(method.getBareMethodName());
             int number = calls.incrementAndGet();
             if (clientIsDead || deadServers.contains(server)) return new FailedCall<>();
             if (number != at) return real().newCall(method, options);

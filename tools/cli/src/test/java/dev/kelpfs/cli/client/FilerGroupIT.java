@@ -19,7 +19,6 @@ import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
-import dev.kelpfs.testkit.net.PortPair;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
@@ -49,7 +48,6 @@ class FilerGroupIT {
     private static final String FSCK = "lock; volume.fsck -cutoffTimeAgo=0s -reallyDeleteFromVolume";
     private static final ByteString OFFSET_KEY = ByteString.copyFromUtf8("sync.offset");
 
-    private final PortPair masterPorts = PortPair.reserve();
     private TestDirectory directory;
     private InProcessCluster cluster;
     private FakeWorld world;
@@ -57,7 +55,7 @@ class FilerGroupIT {
     @BeforeEach
     void start(TestDirectory created) throws Exception {
         directory = created;
-        cluster = new InProcessCluster(directory, masterPorts);
+        cluster = new InProcessCluster(directory);
         cluster.startServer("data", "r1");
         cluster.startStopped();
     }
@@ -65,7 +63,6 @@ class FilerGroupIT {
     @AfterEach
     void stop() throws IOException {
         cluster.close();
-        masterPorts.close();
     }
 
     @Test

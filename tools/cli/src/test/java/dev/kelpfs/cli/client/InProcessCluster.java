@@ -31,6 +31,7 @@ import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.net.PortPair;
 import dev.kelpfs.volume.ServerIdentity;
 import dev.kelpfs.volume.VolumeServerConfig;
+import dev.kelpfs.volume.file.InProcessFiles;
 import dev.kelpfs.wire.master.RackInfo;
 import dev.kelpfs.wire.master.SeaweedGrpc;
 import dev.kelpfs.wire.master.TopologyInfo;
@@ -111,6 +112,10 @@ public final class InProcessCluster implements AutoCloseable {
             member.start();
         }
 
+        InProcessFiles inProcess() {
+            return member.server().offered(InProcessFiles.class).orElseThrow();
+        }
+
         public boolean isRunning() {
             return member.running().isPresent();
         }
@@ -141,11 +146,6 @@ public final class InProcessCluster implements AutoCloseable {
      */
     public InProcessCluster(TestDirectory directory, Disk disk) throws IOException {
         this(directory, UnaryOperator.identity(), disk);
-    }
-
-    /** Starts a cluster whose master knows its ports in advance, which {@code cluster.check} needs to succeed. */
-    InProcessCluster(TestDirectory directory, PortPair masterPorts) throws IOException {
-        this(directory, config -> config.withListeners(Listeners.on(HOST, masterPorts.http())), RealDisk.create());
     }
 
     private InProcessCluster(TestDirectory directory, UnaryOperator<MasterConfig> masterConfig, Disk disk)
