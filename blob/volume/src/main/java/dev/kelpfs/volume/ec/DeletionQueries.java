@@ -37,7 +37,7 @@ public record DeletionQueries(Store store, Disk disk, RpcChannels channels) {
     /**
      * Returns the responses of this server and of those of the others that respond in time.
      *
-     * @throws IOException if there are others and none responds
+     * @throws IOException if the replica is being converted, and there are others but none responds
      */
     List<DeletionStatus> ask(Set<ServerAddress> others, Volume replica, long keyBits) throws IOException {
         DeletionQuery query = DeletionQuery.newBuilder()
@@ -49,7 +49,9 @@ public record DeletionQueries(Store store, Disk disk, RpcChannels channels) {
             for (ServerAddress server : others) calls.start(() -> ask(server, query));
             DeletionStatus local = answer(query);
             calls.awaitAll(TIMEOUT);
-            if (!others.isEmpty() && calls.responses().isEmpty())
+            if (replica.info().readOnlyCanDelete()
+                    && !others.isEmpty()
+                    && calls.responses().isEmpty())
                 throw new IOException("volume " + replica.id()
                         + " may have missed deletions, and its other servers did not respond: " + calls.failures());
             return Stream.concat(Stream.of(local), calls.responses().stream()).toList();

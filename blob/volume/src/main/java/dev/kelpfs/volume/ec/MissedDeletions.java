@@ -117,7 +117,7 @@ public final class MissedDeletions implements AutoCloseable {
     /**
      * Returns whether a file that is live in the replica has been deleted elsewhere. May block.
      *
-     * @throws IOException if that is unknown, because no master or none of the volume's other servers has responded
+     * @throws IOException if the replica is being converted, and no master or none of the other servers has responded
      */
     public boolean has(Volume replica, NeedleKey key) throws IOException {
         if (isCurrent(replica)) return false;
