@@ -156,10 +156,7 @@ public final class Volume {
         return problem.isPresent();
     }
 
-    /**
-     * Returns the volume's current statistics. Each value is exact, but they may be briefly inconsistent with each
-     * other.
-     */
+    /** Returns the current statistics. Each value is exact, but they may briefly be inconsistent with each other. */
     public VolumeStats stats() {
         FileGeneration generation = current;
         VolumeWriter now = writer;
@@ -203,9 +200,7 @@ public final class Volume {
         return find(key.bits(), false);
     }
 
-    /**
-     * Like {@link #find(NeedleKey)}, but also finds a deleted needle whose bytes are still in the file. Never blocks.
-     */
+    /** Like {@link #find(NeedleKey)}, but also finds a deleted needle that is still in the file. Never blocks. */
     public FindResult findIncludingDeleted(NeedleKey key) {
         return find(key.bits(), true);
     }
