@@ -94,7 +94,10 @@ class StreamsIT {
     void shutdownClosesStreams() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 10);
         harness.master.close();
-        assertThat(server.ends.poll(60, TimeUnit.SECONDS).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+        Status end = server.ends.poll(60, TimeUnit.SECONDS);
+        assertThat(end.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+        // Streams end with the term, whether or not the process continues.
+        assertThat(end.getDescription()).isEqualTo("this master is no longer the leader");
     }
 
     @Test

@@ -148,7 +148,7 @@ public final class VolumeGrower {
         try {
             threads.execute(() -> run(growth));
         } catch (RejectedExecutionException e) {
-            end(growth, new Growth.Result.Failed("this master is shutting down"));
+            end(growth, new Growth.Result.Failed("this master is no longer the leader"));
         }
         return growth;
     }
@@ -268,7 +268,7 @@ public final class VolumeGrower {
             result = new Growth.Result.Failed("failed to reserve volume ids: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            result = new Growth.Result.Failed("this master is shutting down");
+            result = new Growth.Result.Failed("this master is no longer the leader");
         } catch (RuntimeException e) {
             LOG.error("Growth of {} failed", request, e);
             result = new Growth.Result.Failed("internal error; see the master's log for details");

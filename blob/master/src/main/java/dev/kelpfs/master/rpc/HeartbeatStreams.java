@@ -55,7 +55,7 @@ public final class HeartbeatStreams implements AutoCloseable {
     /** Closes all streams, so that volume servers immediately look for the next leader. */
     @Override
     public void close() {
-        open.forEach(stream -> stream.end("this master is shutting down"));
+        open.forEach(stream -> stream.end("this master is no longer the leader"));
     }
 
     void ended(HeartbeatStreamHandler stream) {

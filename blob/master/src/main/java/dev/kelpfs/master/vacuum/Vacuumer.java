@@ -141,7 +141,7 @@ public final class Vacuumer {
             try {
                 done.await();
             } finally {
-                cancelPending("master is shutting down");
+                cancelPending("this master is no longer the leader");
             }
         }
 

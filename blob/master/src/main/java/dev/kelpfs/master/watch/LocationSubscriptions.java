@@ -83,8 +83,8 @@ public final class LocationSubscriptions implements AutoCloseable {
     /** Ends all streams. */
     @Override
     public void close() {
-        subscribers.forEach(
-                subscriber -> subscriber.end(Status.UNAVAILABLE.withDescription("master is shutting down")));
+        subscribers.forEach(subscriber ->
+                subscriber.end(Status.UNAVAILABLE.withDescription("this master is no longer the leader")));
     }
 
     /** Starts the subscription once the client has identified itself. */
