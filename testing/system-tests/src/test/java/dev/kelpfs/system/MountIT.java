@@ -6,11 +6,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
+import dev.kelpfs.testkit.process.ManagedProcess;
+import dev.kelpfs.testkit.process.ProcessPlan;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs ordinary applications on a filer mounted through the local kernel. */
 @ExtendWith(TestDirectories.class)
@@ -92,9 +96,7 @@ class MountIT {
     void killedMountRecovers(TestDirectory directory, TestDirectory data) throws Exception {
         Optional<String> missing = MountedDirectory.missing("perl");
         assumeTrue(missing.isEmpty(), () -> missing.orElseThrow() + " is not available");
-        String[] kernel = System.getProperty("os.version").split("[^0-9]+");
-        boolean isNew = Integer.parseInt(kernel[0]) > 6 || kernel[0].equals("6") && Integer.parseInt(kernel[1]) >= 9;
-        assumeTrue(isNew, "open files survive a restart of the mount process only on Linux 6.9 or later");
+        assumeKernelResendsRequests();
         Path cache = directory.resolve("cache");
         try (HttpFiles http = new HttpFiles();
                 WeedServer server = new WeedServer(data, http).withFiler().start();
@@ -130,6 +132,61 @@ class MountIT {
                             .noneMatch(
                                     each -> each.info().commandLine().orElse("").contains(cache.toString())));
         }
+    }
+
+    /**
+     * Replaces the mount process, the keeper and the mount process again, as an upgrade of the CSI driver does, while a
+     * shell appends to a file that it keeps open. Source: docs/mount.md, Replacing the mount process.
+     */
+    @Test
+    void openFileSurvivesReplacementOfMountAndKeeper(TestDirectory directory, TestDirectory data, @TempDir Path sockets)
+            throws Exception {
+        Optional<String> missing = MountedDirectory.missing();
+        assumeTrue(missing.isEmpty(), () -> missing.orElseThrow() + " is not available");
+        assumeKernelResendsRequests();
+        Path progress = Files.createFile(directory.resolve("progress"));
+        List<String> append = List.of("sh", "-ec", """
+                exec 3>> mounted/log
+                until test -e stop; do n=$((${n:-0} + 1)); echo $n >&3; echo $n >> progress; sleep 0.05; done
+                exec 3>&-""");
+        try (HttpFiles http = new HttpFiles();
+                WeedServer server = new WeedServer(data, http).withFiler().start();
+                KeptMount mount = new KeptMount(directory, server, sockets)) {
+            FilerTree tree = new FilerTree(http, server.filer());
+            tree.put(KeptMount.BUCKET + "/log", "");
+            mount.start();
+            assertThat(mount.run("df -Pk . | awk 'END { print $2 }'").strip())
+                    .as("the size in KiB")
+                    .isEqualTo("16384");
+            // If the test fails, the shell exits when the mount ends.
+            ManagedProcess writer = ManagedProcess.start(ProcessPlan.of("writer", directory.path(), append));
+
+            awaitGrowth(progress, writer);
+            mount.replaceMount();
+            awaitGrowth(progress, writer);
+            mount.replaceKeeper();
+            mount.replaceMount();
+            awaitGrowth(progress, writer);
+            Files.createFile(directory.resolve("stop"));
+
+            assertThat(writer.awaitExit(Await.MAX_TIMEOUT))
+                    .as(writer.log()::tail)
+                    .isZero();
+            String written = Files.readString(progress);
+            assertThat(mount.run("cat log")).isEqualTo(written);
+            assertThat(tree.content(KeptMount.BUCKET + "/log")).isEqualTo(written);
+        }
+    }
+
+    private static void awaitGrowth(Path progress, ManagedProcess writer) throws Exception {
+        long before = Files.size(progress);
+        writer.awaitUntil("the shell appends lines", Await.MAX_TIMEOUT, () -> Files.size(progress) > before + 8);
+    }
+
+    private static void assumeKernelResendsRequests() {
+        String[] kernel = System.getProperty("os.version").split("[^0-9]+");
+        boolean isNew = Integer.parseInt(kernel[0]) > 6 || kernel[0].equals("6") && Integer.parseInt(kernel[1]) >= 9;
+        assumeTrue(isNew, "open files survive a restart of the mount process only on Linux 6.9 or later");
     }
 
     private static void verifyUnlinkedOpenFileIsFreed(MountedDirectory mount, WeedServer server, HttpFiles http)
