@@ -23,15 +23,11 @@ RUN runtime "$JAVA_HOME" /opt/kelp/runtime
 WORKDIR /opt/kelp
 COPY weed LICENSE NOTICE ./
 COPY launcher launcher
-COPY --from=dist /dist/lib lib
 # Adapters are machine code for the builder's CPU, so they must stay out of the startup caches.
-RUN case $(uname -m) in aarch64) other='*linux64* *x86_64*' ;; *) other='*aarch*' ;; esac \
- && set -f && for pattern in '*musl*' '*osx*' $other; do find lib/native -name "$pattern" -delete; done \
- && printf '\n-XX:-AOTAdapterCaching\n' >>launcher/jvm.options
-# Compressing the jar halves it.
-WORKDIR /tmp/classes
-RUN "$JAVA_HOME/bin/jar" --extract --file /opt/kelp/lib/kelp.jar \
- && "$JAVA_HOME/bin/jar" --create --no-manifest --file /opt/kelp/lib/kelp.jar .
+RUN printf '\n-XX:-AOTAdapterCaching\n' >>launcher/jvm.options
+COPY container/trim /usr/local/bin/
+COPY --from=dist /dist/lib lib
+RUN trim "$JAVA_HOME" lib
 
 FROM scratch
 COPY --from=system /system /
