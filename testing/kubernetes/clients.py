@@ -65,11 +65,28 @@ class Namespace:
     def get(self, resource):
         return json.loads(self.kubectl("get", resource, "-o", "json"))
 
-    def create(self, kind, name, **fields):
-        self.kubectl("create", "-f", "-", stdin=json.dumps({"apiVersion": "v1", "kind": kind, "metadata": {"name": name}, **fields}))
+    def create(self, kind, name, labels=None, **fields):
+        metadata = {"name": name, "labels": labels or {}}
+        self.kubectl("create", "-f", "-", stdin=json.dumps({"apiVersion": "v1", "kind": kind, "metadata": metadata, **fields}))
 
-    def pod(self, name, spec=None, **container):
-        self.create("Pod", name, spec={"containers": [{"name": "main", "image": IMAGE, "imagePullPolicy": "Never", **container}], **(spec or {})})
+    def pod(self, name, spec=None, labels=None, **container):
+        containers = [{"name": "main", "image": IMAGE, "imagePullPolicy": "Never", **container}]
+        self.create("Pod", name, labels, spec={"containers": containers, **(spec or {})})
+
+    def claim(self, name, size, **spec):
+        self.create("PersistentVolumeClaim", name, spec={"accessModes": ["ReadWriteMany"], "resources": {"requests": {"storage": size}}, **spec})
+
+    def headless_service(self, name):
+        """Gives the pods with the label name=NAME their DNS names, whether or not they are ready."""
+        self.create("Service", name, spec={"clusterIP": "None", "publishNotReadyAddresses": True, "selector": {"name": name}})
+
+    def address(self, pod):
+        return self.get(f"pod/{pod}")["status"]["podIP"]
+
+    def require_no_restarts(self):
+        for pod in self.get("pods")["items"]:
+            for container in pod["status"].get("containerStatuses", []):
+                assert not container["restartCount"], f"{pod['metadata']['name']} restarted: {container['lastState']}"
 
     def shell(self, pod, script):
         return self.kubectl("exec", pod, "--", "sh", "-euc", script)
@@ -82,21 +99,28 @@ class Namespace:
 
     def helm(self, **values):
         """Installs or upgrades the release "kelp". Top-level values that are not given stay as they are."""
-        small = {"data": {"size": "5Gi"}, "resources": {"requests": {"cpu": "50m", "memory": "256Mi"}}}
-        for component in "allInOne", "master", "volume", "filer":
+        for component in "allInOne", "master", "volume", "filer", "s3":
+            small = {"resources": {"requests": {"cpu": "50m", "memory": "256Mi"}}} | ({} if component == "s3" else {"data": {"size": "5Gi"}})
             values[component] = {**small, **self.values.get(component, {}), **values.get(component, {})}
         self.values |= values | {"image": {"repository": IMAGE.split(":")[0], "tag": "test", "pullPolicy": "Never"}}
         run("helm", "-n", self.name, "upgrade", "--install", "kelp", CHART, "--wait", f"--timeout={TIMEOUT_SECONDS}s", "-f", "-",
             stdin=json.dumps(self.values))
 
+    def secret(self, name):
+        return {key: base64.b64decode(value).decode() for key, value in self.get(f"secret/{name}")["data"].items()}
+
     def s3(self):
         """Returns a client of the release's Service, with the administrator's key."""
-        secret = {key: base64.b64decode(value).decode() for key, value in self.get("secret/kelp-s3-secret")["data"].items()}
+        secret = self.secret("kelp-s3-secret")
         return S3(self.get("service/kelp-s3")["spec"]["clusterIP"], secret["admin_access_key_id"], secret["admin_secret_access_key"])
 
 
-def request(host, port, method, path, body=b"", headers=None):
-    connection = http.client.HTTPConnection(host, port, timeout=10)
+def variables(**values):
+    return [{"name": name, "value": value} for name, value in values.items()]
+
+
+def request(host, port, method, path, body=b"", headers=None, timeout=10):
+    connection = http.client.HTTPConnection(host, port, timeout=timeout)
     try:
         connection.request(method, path, body, headers or {})
         response = connection.getresponse()
@@ -108,8 +132,8 @@ def request(host, port, method, path, body=b"", headers=None):
 class S3:
     """Sends each request once, on a new connection."""
 
-    def __init__(self, host, key, secret):
-        self.host, self.key, self.secret = host, key, secret
+    def __init__(self, host, key, secret, timeout=10):
+        self.host, self.key, self.secret, self.timeout = host, key, secret, timeout
 
     def send(self, method, path, body=b""):
         now = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())
@@ -122,7 +146,7 @@ class S3:
             signature = hmac.digest(signature, part.encode(), "sha256")
         headers["authorization"] = (f"AWS4-HMAC-SHA256 Credential={self.key}/{'/'.join(scope)}, "
                                     f"SignedHeaders={';'.join(headers)}, Signature={signature.hex()}")
-        return request(self.host, 8333, method, path, body, headers)
+        return request(self.host, 8333, method, path, body, headers, self.timeout)
 
     def put(self, path, body=b""):
         status, response = self.send("PUT", path, body)
