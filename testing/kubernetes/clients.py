@@ -1,9 +1,12 @@
 """Clients for the scenarios: kubectl, helm, and S3 without retries. They work only on the test cluster's node."""
 import base64
+import contextlib
+import glob
 import hashlib
 import hmac
 import http.client
 import json
+import os
 import pathlib
 import random
 import subprocess
@@ -35,12 +38,43 @@ def wait_for(what, condition):
     raise AssertionError(f"timed out waiting for {what}: {last}")
 
 
+class PodLogs:
+    """Keeps the logs of a namespace's pods, which kubelet deletes with the pod, by linking to them."""
+
+    def __init__(self, namespace):
+        self.namespace, self.links = namespace, pathlib.Path("/var/log", namespace)
+        self.links.mkdir()
+        self.stopped = threading.Event()
+        threading.Thread(target=self.follow, daemon=True).start()
+
+    def follow(self):
+        while not self.stopped.wait(1):
+            for log in glob.glob(f"/var/log/pods/{self.namespace}_*/*/*.log"):
+                with contextlib.suppress(FileExistsError, FileNotFoundError):
+                    os.link(log, self.links / "_".join(log.split("/")[-3:]))
+
+    def save(self):
+        """Merges the logs by time into a file that outlives the cluster, and returns its path."""
+        lines = []
+        for log in self.links.iterdir():
+            for line in log.read_text(errors="replace").splitlines():
+                moment, _, _, text = (line + " ").split(" ", 3)
+                lines.append((moment, log.name.split("_")[1], text))
+        merged = pathlib.Path(os.environ["KELP_CLUSTER"], f"{self.namespace}.log")
+        merged.write_text("".join(f"{moment[11:23]} {pod} {text}\n" for moment, pod, text in sorted(lines, key=lambda line: line[0])))
+        return merged
+
+    def stop(self):
+        self.stopped.set()
+
+
 class Namespace:
-    """A new namespace that enforces a Pod Security level. If a scenario fails, it prints the pods' logs."""
+    """A new namespace that enforces a Pod Security level. If a scenario fails, it saves the pods' logs."""
 
     def __init__(self, security="restricted"):
         self.name = f"test-{random.randrange(1 << 20):x}"
         self.values = {}
+        self.logs = PodLogs(self.name)
         run("kubectl", "create", "namespace", self.name)
         run("kubectl", "label", "namespace", self.name, f"pod-security.kubernetes.io/enforce={security}")
 
@@ -50,9 +84,8 @@ class Namespace:
     def __exit__(self, failure, *_):
         if failure:
             print(self.kubectl("get", "pods", "-o", "wide"))
-            for pod in self.kubectl("get", "pods", "-o", "name").split():
-                print("---", pod, flush=True)
-                subprocess.run(["kubectl", "-n", self.name, "logs", "--all-containers", "--tail=60", pod])
+            print("The pods' logs are in", self.logs.save(), flush=True)
+        self.logs.stop()
         # Volumes can be released only while the driver is installed.
         self.kubectl("delete", "pods", "-l", "!app.kubernetes.io/name", "--grace-period=1", f"--timeout={TIMEOUT_SECONDS}s")
         subprocess.run(["helm", "-n", self.name, "uninstall", "--ignore-not-found", "kelp"], capture_output=True)
@@ -168,6 +201,7 @@ class Load:
     def __init__(self, s3):
         self.s3, self.bucket = s3, f"/load-{random.randrange(1 << 30)}"
         self.acknowledged, self.failures, self.requests = [], [], 0
+        self.slowest = 0, ""
         self.stopped = threading.Event()
         self.threads = [threading.Thread(target=self.repeat, args=(step,)) for step in (self.write, self.read)]
 
@@ -195,16 +229,18 @@ class Load:
     def repeat(self, step):
         while not self.stopped.wait(0.2):
             self.requests += 1
+            start = time.time()
             try:
                 step()
             except (AssertionError, OSError, http.client.HTTPException) as error:
-                self.failures.append(f"{time.strftime('%T')} {step.__name__}: {error!r}")
+                self.failures.append(f"{time.strftime('%T', time.gmtime(start))} {step.__name__}: {error!r}")
+            self.slowest = max(self.slowest, (time.time() - start, time.strftime("%T", time.gmtime(start))))
 
     def verify(self):
         for path in self.acknowledged:
             self.s3.require(path, content(path))
 
     def require_flawless(self, what):
-        print(f"  {what}: {len(self.failures)} of {self.requests} requests failed", flush=True)
+        print(f"  {what}: {len(self.failures)} of {self.requests} requests failed; the slowest took {self.slowest[0]:.1f} s at {self.slowest[1]}", flush=True)
         assert not self.failures, "\n".join(self.failures[:30])
         self.verify()

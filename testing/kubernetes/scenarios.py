@@ -147,9 +147,9 @@ def seaweedfs():
                           8888, "/", WEED_LEVELDB2_ENABLED="true", WEED_MYSQL_ENABLED="false", WEED_FILER_BUCKETS_FOLDER="/buckets",
                           WEED_FILER_OPTIONS_RECURSIVE_DELETE="false")
 
-        def weed_shell(script):
+        def weed_shell(script, flags=""):
             return space.shell("master-0", f"export WEED_CLUSTER_DEFAULT=sw WEED_CLUSTER_SW_MASTER={master}:9333 "
-                                           f"WEED_CLUSTER_SW_FILER=filer.{space.name}:8888; set -o pipefail; {script} | /usr/bin/weed shell")
+                                           f"WEED_CLUSTER_SW_FILER=filer.{space.name}:8888; set -o pipefail; {script} | /usr/bin/weed shell {flags}")
 
         for kind in "master", "volume", "filer":
             space.headless_service(kind)
@@ -179,9 +179,9 @@ def seaweedfs():
             space.kubectl("delete", "pod", filer)
             start_filer(filer)
             space.await_ready(filer)
-            members = wait_for("the filers to be healthy", lambda: weed_shell("echo cluster.filers"))
+            members = wait_for("the filers to be healthy", lambda: weed_shell("echo cluster.filers", "-filerGroup=main"))
             assert f"{space.address(filer)}:" in members and f"{old}:" not in members, members
-        wait_for("cluster.check to pass", lambda: weed_shell("echo cluster.check"))
+        wait_for("cluster.check to pass", lambda: weed_shell("echo cluster.check", "-filerGroup=main"))
         wait_for("a write through the new filers", lambda: s3.send("PUT", "/public/after", content("after"))[0] == 200)
         s3.require("/public/before", content("before"))
         space.require_no_restarts()

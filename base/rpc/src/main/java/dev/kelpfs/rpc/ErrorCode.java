@@ -53,6 +53,8 @@ public enum ErrorCode {
     LOCK_HELD,
     /** The server cannot be removed from the cluster because it is still connected. */
     STILL_CONNECTED,
+    /** The volume server has left the cluster, and only finishes the requests of clients that have not noticed. */
+    DEREGISTERED,
     /** Any other reason, including codes that were added after this version. */
     OTHER;
 

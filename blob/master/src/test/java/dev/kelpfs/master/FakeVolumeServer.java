@@ -2,6 +2,7 @@ package dev.kelpfs.master;
 
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.tls.ClientTls;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.KelpPeerHeader;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
@@ -85,6 +86,9 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
     volatile boolean rejectsVacuum;
     /** If true, pings get no response, as with a hung process. */
     volatile boolean ignoresPings;
+
+    /** If true, pings fail as they do while a server drains its requests before it stops. */
+    volatile boolean hasLeft;
 
     private final AtomicInteger compacting = new AtomicInteger();
     private volatile int httpPort;
@@ -371,6 +375,10 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
     public void ping(PingRequest request, StreamObserver<PingResponse> response) {
         pings.incrementAndGet();
         if (ignoresPings) return;
+        if (hasLeft) {
+            response.onError(ErrorCode.DEREGISTERED.asException(Status.FAILED_PRECONDITION));
+            return;
+        }
         response.onNext(PingResponse.newBuilder()
                 .setStartTimeNs(PING_TIME)
                 .setStopTimeNs(PING_TIME)

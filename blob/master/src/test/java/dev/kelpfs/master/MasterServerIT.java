@@ -174,6 +174,24 @@ class MasterServerIT {
                 () -> harness.get("/dir/lookup?volumeId=999").statusCode() == 404);
     }
 
+    /** When a node stops, its master may hand over before the registry has recorded that its volume server left. */
+    @Test
+    void newLeaderDoesNotWaitForServerThatHasLeft() throws Exception {
+        FakeVolumeServer server = harness.connected("a", "r1", 100);
+        assign("");
+        harness.awaitReplicas(7);
+        server.hasLeft = true;
+        server.pings.set(0);
+        harness.restart();
+        Await.until(
+                "the server's volume is unavailable",
+                TIMEOUT,
+                () -> harness.get("/dir/lookup?volumeId=1").body().contains("only on disconnected servers"));
+        assertThat(server.pings)
+                .as("a server that may still reconnect is pinged 60 times")
+                .hasValueLessThan(20);
+    }
+
     @Test
     void volumesOfDisconnectedServersAreNeitherFoundNorAssigned() throws Exception {
         FakeVolumeServer server = harness.connected("a", "r1", 100);

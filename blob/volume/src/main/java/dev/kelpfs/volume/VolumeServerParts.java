@@ -400,7 +400,7 @@ final class VolumeServerParts {
                         state,
                         config.get(VolumeServerConfig.IDENTITY).dataCenter(),
                         config.get(VolumeServerConfig.IDENTITY).rack()),
-                new Pings(master::masters, master::master, server.channels(), environment.clock()),
+                new Pings(master::masters, master::master, master::isLeaving, server.channels(), environment.clock()),
                 new BatchDeletes(store, ecVolumes),
                 new VacuumRpcs(
                         store,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.core.DiskType;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.volume.AllocateVolumeRequest;
@@ -230,6 +231,8 @@ class AdministrationIT {
         assertThat(server.put(FILE, HELLO).statusCode())
                 .as("still serving requests")
                 .isEqualTo(201);
+        assertThatThrownBy(() -> server.admin().ping(PingRequest.getDefaultInstance()))
+                .satisfies(failure -> assertThat(ErrorCode.of(failure)).isEqualTo(ErrorCode.DEREGISTERED));
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.kelpfs.master.topology.LiveTopology;
 import dev.kelpfs.master.topology.NodeLiveness;
 import dev.kelpfs.master.topology.Suspicions;
 import dev.kelpfs.rpc.ConnectFailures;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.wire.kelp.RegisteredNode;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Determines which volume servers from the previous leader's term are still up. Servers that the registry lists as up
- * are presumed up until they open a heartbeat stream. A server is removed immediately if it refuses connections, and
+ * are presumed up until they open a heartbeat stream. A server is removed immediately if it refuses connections or has left the cluster, and
  * after a timeout if it does not respond. A server that responds to pings gets more time to open its stream.
  */
 public final class NodeRecovery implements AutoCloseable {
@@ -159,6 +160,7 @@ public final class NodeRecovery implements AutoCloseable {
                     ? ""
                     : "responds to pings but opened no heartbeat stream within " + MAX_WAIT.toSeconds() + " s";
         } catch (StatusRuntimeException e) {
+            if (ErrorCode.of(e) == ErrorCode.DEREGISTERED) return "it has left the cluster";
             if (isResponse(e.getStatus())) {
                 topology.markReachable(node.getId());
                 return since.compareTo(MAX_WAIT) < 0

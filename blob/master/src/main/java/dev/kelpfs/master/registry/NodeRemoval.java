@@ -7,6 +7,7 @@ import dev.kelpfs.consensus.state.StateLog;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.master.topology.LiveTopology;
 import dev.kelpfs.master.volumeserver.VolumeServerCalls;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.wire.kelp.ChangeRegistry;
 import dev.kelpfs.wire.kelp.MasterCommand;
 import dev.kelpfs.wire.kelp.MissingVolume;
@@ -182,7 +183,7 @@ public final class NodeRemoval {
             servers.ping(ServerAddress.parse(node.getAddress(), node.getGrpcPort()), PING_TIMEOUT);
             return true;
         } catch (StatusRuntimeException | IllegalArgumentException e) {
-            return false;
+            return ErrorCode.of(e) == ErrorCode.DEREGISTERED;
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.kelpfs.volume.admin;
 
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.master.SeaweedGrpc;
@@ -14,6 +15,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -21,15 +23,21 @@ import java.util.function.Supplier;
  * to probe the network.
  *
  * @param masters supplies the configured and discovered masters; must not block
+ * @param isLeaving whether this server has deregistered from the masters
  */
 public record Pings(
         Supplier<List<ServerAddress>> masters,
         Supplier<Optional<ServerAddress>> currentMaster,
+        BooleanSupplier isLeaving,
         RpcChannels channels,
         InstantSource clock) {
     private static final int DEADLINE_SECONDS = 5;
 
     PingResponse ping(PingRequest request) throws StatusException {
+        // A new leader may still list this server, and would assign files to it for as long as it responds.
+        if (isLeaving.getAsBoolean() && request.getTarget().isEmpty())
+            throw ErrorCode.DEREGISTERED.asException(
+                    Status.FAILED_PRECONDITION.withDescription("this server has left the cluster"));
         PingResponse.Builder response = PingResponse.newBuilder().setStartTimeNs(nanos());
         if (!request.getTarget().isEmpty()) response.setRemoteTimeNs(remoteTime(request));
         return response.setStopTimeNs(nanos()).build();
