@@ -128,7 +128,7 @@ public final class RpcChannels implements AutoCloseable {
             CompletableFuture<ManagedChannel> channel = new CompletableFuture<>();
             NettyChannelBuilder builder = builder(runtime, server)
                     .channelFactory(() -> runtime.newChannel(channel::join), InetSocketAddress.class)
-                    .intercept(signer);
+                    .intercept(signer, new ClosedConnections());
             tls.ifPresentOrElse(builder::sslContext, builder::usePlaintext);
             channel.complete(builder.build());
             return channel.join();
