@@ -12,6 +12,7 @@ import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.http.HttpRuntime;
+import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
 import dev.kelpfs.rpc.ProcessFlags;
 import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.serving.ServerEnvironment;
@@ -194,7 +195,8 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * Starts a component. A gateway waits for its filers, which may be starting too, and whose names may not resolve yet.
+     * Starts a component. A gateway waits for its filers, which may be starting too, whose names may not resolve yet,
+     * and which may lose their quorum meanwhile.
      *
      * @return false if a stop was requested first
      */
@@ -205,9 +207,10 @@ final class ServerProcess implements AutoCloseable {
                 try {
                     component.start();
                     return true;
-                } catch (FilerException e) {
+                } catch (FilerException | MetadataUnavailableException e) {
                     boolean isOverdue = context.ticker().since(startNanos).compareTo(FILER_TIMEOUT) > 0;
-                    if (!e.isUnanswered() || isOverdue) throw e;
+                    boolean isRejected = e instanceof FilerException failure && !failure.isUnanswered();
+                    if (isRejected || isOverdue) throw e;
                 }
             } while (!context.signals().awaitStop(STOP_POLL_INTERVAL));
         } catch (InterruptedException e) {
