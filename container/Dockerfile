@@ -33,9 +33,13 @@ FROM scratch
 COPY --from=system /system /
 COPY --from=program /opt/kelp /opt/kelp
 ENV PATH=/usr/local/bin:/usr/bin:/bin HOME=/data LANG=C.UTF-8 KELP_LOCAL_KEY_DIR=/data/.keys
-# The commands that get a startup cache, one of each kind. "version server" also covers servers, for 110 MB more.
-ARG STARTUP_CACHES=version
-RUN for command in $STARTUP_CACHES; do KELP_AOT="make" weed "$command" -h >/dev/null 2>&1; done; \
+# The kinds of commands that get a startup cache: "server", "tools" or both. Each makes the image much larger.
+ARG STARTUP_CACHES=""
+RUN for kind in $STARTUP_CACHES; do \
+      case $kind in tools) command=version ;; *) command=$kind ;; esac; \
+      KELP_AOT="make" weed "$command" -h >/dev/null 2>&1; \
+      test -s /opt/kelp/aot/"$kind"-*.aot || { cat "/opt/kelp/aot/$kind.log"; exit 1; }; \
+    done; \
     weed version && rm -rf /data/.[a-z]* /tmp/*
 COPY container/filer.toml /etc/seaweedfs/filer.toml
 COPY container/entrypoint.sh container/healthcheck /
