@@ -124,6 +124,15 @@ class Namespace:
     def shell(self, pod, script):
         return self.kubectl("exec", pod, "--", "sh", "-euc", script)
 
+    def delete_for_replacement(self, *resources):
+        """Deletes resources that return under the same names, for which kubectl may wait forever, and waits until the old ones are gone."""
+        def identities():
+            return set(self.kubectl("get", *resources, "--ignore-not-found", "--no-headers", "-o", "custom-columns=:metadata.uid").split())
+
+        old = identities()
+        self.kubectl("delete", *resources, "--grace-period=1", "--wait=false")
+        wait_for(f"{resources} to be deleted", lambda: not old & identities())
+
     def await_ready(self, *selection):
         wait_for(f"{selection} to be ready", lambda: self.kubectl("wait", "--for=condition=Ready", "--timeout=20s", "pod", *selection))
 

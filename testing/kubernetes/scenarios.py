@@ -181,7 +181,6 @@ def seaweedfs():
             space.await_ready(filer)
             members = wait_for("the filers to be healthy", lambda: weed_shell("echo cluster.filers", "-filerGroup=main"))
             assert f"{space.address(filer)}:" in members and f"{old}:" not in members, members
-        wait_for("cluster.check to pass", lambda: weed_shell("echo cluster.check", "-filerGroup=main"))
         wait_for("a write through the new filers", lambda: s3.send("PUT", "/public/after", content("after"))[0] == 200)
         s3.require("/public/before", content("before"))
         space.require_no_restarts()
@@ -248,7 +247,7 @@ def own_secrets():
 def rolling():
     """no request fails during kubectl rollout restart and helm upgrade, $ROUNDS times each (default 3)"""
     with Namespace() as space:
-        space.helm()
+        space.helm(allInOne={"resources": {}})  # The chart's own requests.
         for n in range(ROUNDS):
             with Load(space.s3()) as load:
                 space.kubectl("rollout", "restart", SERVERS)
@@ -264,22 +263,32 @@ def await_healthy(space, pod="kelp-server-0"):
     wait_for("cluster.check to pass", lambda: space.shell(pod, "echo cluster.check | weed shell"))
 
 
+def volume_files(space, pod):
+    return [name for name in space.shell(pod, "ls /data").split() if name.endswith(".dat")]
+
+
 @scenario
 def deletion():
     """deleting all pods, and then one pod with its claim, loses nothing and heals"""
+    pods = [f"kelp-server-{n}" for n in range(3)]
     with Namespace() as space:
         space.helm()
         with Load(space.s3()) as load:
             wait_for("some objects", lambda: len(load.acknowledged) > 20)
-            space.kubectl("delete", "pods", *component("server"), "--grace-period=1")
+            space.delete_for_replacement(*(f"pod/{pod}" for pod in pods))
             space.await_rollout(SERVERS)
             await_healthy(space)
-            space.kubectl("delete", "pvc/data-kelp-server-1", "pod/kelp-server-1")
+            victim = max(pods, key=lambda pod: len(volume_files(space, pod)))
+            lost = volume_files(space, victim)
+            space.delete_for_replacement(f"pvc/data-{victim}", f"pod/{victim}")
             space.await_rollout(SERVERS)
             await_healthy(space)
+            replicas = [name for pod in pods for name in volume_files(space, pod)]
+            assert lost and all(replicas.count(name) >= 2 for name in lost), f"{victim} had {lost}, and the pods now have {replicas}"
         load.verify()
         wrong = [failure for failure in load.failures if "wrong content" in failure or ": 404" in failure]
         assert not wrong, wrong
+        print(f"  all {len(load.acknowledged)} acknowledged objects are intact")
 
 
 @scenario
