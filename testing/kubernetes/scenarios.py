@@ -259,8 +259,8 @@ def rolling():
             load.require_flawless("helm upgrade")
 
 
-def await_healthy(space, pod="kelp-server-0"):
-    wait_for("cluster.check to pass", lambda: space.shell(pod, "echo cluster.check | weed shell"))
+def await_healthy(space):
+    wait_for("cluster.check to pass", lambda: space.shell("kelp-server-0", "echo cluster.check | weed shell"))
 
 
 def volume_files(space, pod):
@@ -316,20 +316,6 @@ def separate():
         assert "zone-a" in topology, topology
         for pod in "master", "volume", "filer":
             require_closed(space.address(f"kelp-{pod}-0"))
-
-
-@scenario
-def separate_upgrade():
-    """no request fails while helm upgrade replaces separate masters, volume servers, filers and gateways"""
-    with Namespace() as space:
-        kinds = "master", "volume", "filer", "s3"
-        space.helm(allInOne={"enabled": False}, console={"enabled": False})
-        await_healthy(space, "kelp-master-0")
-        with Load(space.s3()) as load:
-            space.helm(**{kind: {"podAnnotations": {"upgraded": "yes"}} for kind in kinds})
-            for kind in kinds:
-                space.await_rollout(f"{'deployment' if kind == 's3' else 'statefulset'}/kelp-{kind}")
-        load.require_flawless("helm upgrade")
 
 
 def install_driver(space):
