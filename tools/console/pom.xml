@@ -81,6 +81,26 @@
           <dependency><groupId>gg.jte</groupId><artifactId>jte-models</artifactId><version>${jte.version}</version></dependency>
         </dependencies>
       </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>reproducible-templates</id>
+            <phase>process-sources</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${kelp.java}</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>${project.basedir}/src/packaging/SortTemplateMethods.java</argument>
+                <argument>${project.build.directory}/generated-sources/jte/gg/jte/generated/precompiled</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>
