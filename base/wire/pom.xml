@@ -24,6 +24,16 @@
   </dependencies>
 
   <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <!-- The .proto files document the generated classes, whose Javadoc would take minutes and over 100 MB. -->
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <configuration><subpackages>dev.kelpfs.wire.digest</subpackages></configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
       <plugin>
         <groupId>io.github.ascopes</groupId>
