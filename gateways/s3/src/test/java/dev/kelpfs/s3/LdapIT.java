@@ -221,6 +221,42 @@ class LdapIT {
         }
     }
 
+    @Test
+    @DisabledIfSystemProperty(named = "kelp.ldap", matches = ".+", disabledReason = "adds a user")
+    void eachUserHasItsOwnArnAndAccount(TestDirectory data) throws Exception {
+        server.orElseThrow()
+                .add(
+                        "dn: cn=Dora,ou=people,dc=example,dc=com",
+                        "objectClass: person",
+                        "uid: dora",
+                        "userPassword: secret");
+        Optional<LdapDirectory> directory = Optional.of(directory(url, GROUPS + """
+                start_tls = false
+                [ldap.grant.dora]
+                dn = 'cn=Dora,ou=people,dc=example,dc=com'
+                policies = ['home']"""));
+        try (S3Cluster cluster =
+                S3Cluster.start(data, Identities.NONE, config -> config.with(S3Config.LDAP, directory))) {
+            String policy = """
+                    {"Statement": [{"Effect": "Allow", "Action": ["s3:CreateBucket", "s3:PutBucketAcl"], "Resource": "*"}]}""";
+            post(cluster, "Action=CreatePolicy&PolicyName=home&PolicyDocument=" + URLEncoder.encode(policy, UTF_8));
+            try (S3Client anna = client(cluster, credentials(login(cluster, "anna", PASSWORD)));
+                    S3Client dora = client(cluster, credentials(login(cluster, "dora", "secret")))) {
+                anna.createBucket(create -> create.bucket("of-anna"));
+
+                assertThat(anna.listBuckets().buckets()).hasSize(1);
+                assertThat(dora.listBuckets().buckets()).isEmpty();
+                assertThatThrownBy(() -> dora.listObjectsV2(list -> list.bucket("of-anna")))
+                        .hasMessageContaining("arn:aws:sts::000000000000:federated-user/ldap/dora is not authorized");
+                anna.putBucketAcl(acl -> acl.bucket("of-anna").grantRead("id=ldap/dora"));
+                assertThat(dora.listObjectsV2(list -> list.bucket("of-anna")).contents())
+                        .isEmpty();
+                assertThat(post(cluster, "Action=GetFederationToken&Version=2011-06-15&Name=ldap%2Fdora"))
+                        .contains("<Code>ValidationError<");
+            }
+        }
+    }
+
     private static AwsCredentials credentials(String session) {
         return AwsSessionCredentials.create(
                 element(session, "AccessKeyId"), element(session, "SecretAccessKey"), element(session, "SessionToken"));

@@ -41,7 +41,7 @@ final class LdapIdentities {
         if (user.policies().isEmpty())
             throw IamError.ACCESS_DENIED.failure("no [ldap.grant] section names " + user.dn() + " or its groups");
         IamSession.Builder session = IamSession.newBuilder()
-                .setProvider("ldap")
+                .setProvider(LdapDirectory.PROVIDER)
                 .setName(sessionName(user.name()))
                 .putClaims("ldap:user", user.dn())
                 .putClaims("ldap:username", user.name())

@@ -35,6 +35,9 @@ import javax.net.ssl.TrustManagerFactory;
  * <p>Source: RFC 4513, section 5.1; docs/ldap.md.
  */
 public final class LdapDirectory {
+    /** The provider of directory users' sessions, and the prefix of their names in ARNs and ACLs. */
+    public static final String PROVIDER = "ldap";
+
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int MAX_CONCURRENT_LOGINS = 64;
     private static final String MEMBER_OF = "memberOf";

@@ -5,6 +5,7 @@ import dev.kelpfs.identity.Identities.KeyHolder;
 import dev.kelpfs.identity.Identity;
 import dev.kelpfs.identity.Principal;
 import dev.kelpfs.identity.Role;
+import dev.kelpfs.identity.ldap.LdapDirectory;
 import dev.kelpfs.identity.policy.Policy;
 import dev.kelpfs.identity.policy.PolicySet;
 import dev.kelpfs.wire.iam.UserTag;
@@ -38,7 +39,7 @@ final class SessionIdentity {
                     .filter(role -> role.id().equals(session.getRoleId()))
                     .map(role -> Identity.ofRole(role, rolePrincipal(role, session, keys, limits(session, all))));
         }
-        if (!session.getProvider().isEmpty()) return Optional.of(webIdentity(session, keys, all));
+        if (!session.getProvider().isEmpty()) return Optional.of(external(session, keys, all));
         if (!session.getFederated()) {
             return user.map(known -> {
                 // The key of a service account may have a policy of its own, which its sessions must keep.
@@ -47,23 +48,24 @@ final class SessionIdentity {
                 return known.as(known.principal().inSession(keys, limits));
             });
         }
-        return user.map(known ->
-                known.as(federatedPrincipal(known.principal().account(), session, keys, limits(session, all))));
+        return user.map(known -> known.as(
+                federatedPrincipal(known.principal().account(), session.getName(), keys, limits(session, all))));
     }
 
     /**
-     * Returns the identity of a web identity session without a role, whose token lists the policies to grant. A deleted
-     * policy grants nothing.
+     * Returns the identity of a directory user, or of a web identity session without a role. The session lists the
+     * policies to grant; a deleted policy grants nothing.
      */
-    private static Identity webIdentity(IamSession session, Map<String, List<String>> keys, Identities all) {
+    private static Identity external(IamSession session, Map<String, List<String>> keys, Identities all) {
         List<Policy> granted = session.getGrantedPolicyNamesList().stream()
                 .flatMap(name -> all.policy(name).stream())
                 .toList();
-        Principal principal = federatedPrincipal(Principal.DEFAULT_ACCOUNT, session, keys, limits(session, all));
-        return Identity.of(
-                        session.getName(),
-                        new Identity.Account(Principal.DEFAULT_ACCOUNT, Principal.DEFAULT_ACCOUNT),
-                        List.of())
+        // Names that callers choose cannot contain a slash, so no other session or user can pose as a directory user.
+        boolean isLdap = session.getProvider().equals(LdapDirectory.PROVIDER);
+        String name = isLdap ? LdapDirectory.PROVIDER + "/" + session.getName() : session.getName();
+        String owner = isLdap ? name : Principal.DEFAULT_ACCOUNT;
+        Principal principal = federatedPrincipal(Principal.DEFAULT_ACCOUNT, name, keys, limits(session, all));
+        return Identity.of(name, new Identity.Account(owner, owner), List.of())
                 .with(granted)
                 .as(principal);
     }
@@ -128,10 +130,10 @@ final class SessionIdentity {
     }
 
     private static Principal federatedPrincipal(
-            String account, IamSession session, Map<String, List<String>> extraKeys, List<Policy> limits) {
+            String account, String name, Map<String, List<String>> extraKeys, List<Policy> limits) {
         Map<String, List<String>> keys = new HashMap<>(extraKeys);
-        String arn = "arn:aws:sts::" + account + ":federated-user/" + session.getName();
-        String id = account + ":" + session.getName();
+        String arn = "arn:aws:sts::" + account + ":federated-user/" + name;
+        String id = account + ":" + name;
         keys.put("aws:username", List.of());
         keys.put("aws:userid", List.of(id));
         keys.put("aws:principalarn", List.of(arn));

@@ -2,6 +2,7 @@ package dev.kelpfs.s3.acl;
 
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.identity.Identity.Account;
+import dev.kelpfs.identity.ldap.LdapDirectory;
 import dev.kelpfs.s3.protocol.HeaderNames;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.XmlElement;
@@ -107,7 +108,9 @@ public final class AclRequests {
     }
 
     private String requireAccount(String id) {
-        if (identities.get().account(id).isPresent()) return id;
+        // Directory users are not stored, so their accounts cannot be looked up.
+        if (id.startsWith(LdapDirectory.PROVIDER + "/")
+                || identities.get().account(id).isPresent()) return id;
         throw S3Error.INVALID_ARGUMENT.failure("Invalid id: unknown account " + id);
     }
 
