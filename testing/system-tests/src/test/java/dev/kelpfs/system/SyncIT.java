@@ -288,9 +288,16 @@ class SyncIT {
                     "the sync resumes",
                     Await.MAX_TIMEOUT,
                     () -> clusters.b.content("/to/paused").equals("5"));
+            clusters.a.put(copy + ".wanted", "{\"paused\": true}");
+            sync.awaitUntil(
+                    "the sync pauses again",
+                    Await.MAX_TIMEOUT,
+                    () -> clusters.a.content(copy + ".json").contains("\"paused\":true"));
+            clusters.a.put("/from/paused", "6");
+            assertThat(sync.stop(Await.MAX_TIMEOUT)).as("a change is pending").isEqualTo(1);
         }
         assertThat(clusters.a.all("/from"))
-                .isEqualTo(Map.of("/from/early", "1", "/from/late", "2", "/from/paused", "5"));
+                .isEqualTo(Map.of("/from/early", "1", "/from/late", "2", "/from/paused", "6"));
     }
 
     private static void change(FilerTree tree, SplittableRandom random, String content) throws Exception {
@@ -321,6 +328,11 @@ class SyncIT {
             clusters.a.put("/s/new", "made while the backup runs");
             saving.awaitUntil(
                     "the new file is in the backup", Await.MAX_TIMEOUT, () -> Files.exists(backup.resolve("new")));
+            for (int i = 0; i < 20; i++) clusters.a.put("/s/last", "made before the stop " + i);
+            clusters.a.put("/elsewhere", "outside the backup");
+            saving.stop(Await.MAX_TIMEOUT);
+            assertThat(saving.log().tail()).doesNotContain("stopped before all changes were copied");
+            assertThat(backup.resolve("last")).hasContent("made before the stop 19");
         }
         clusters.a.delete("/s");
         ToolResult restored = ToolResult.run(

@@ -87,6 +87,30 @@ public final class ChangeFollower extends Follower {
         return status(counts, Duration.ofNanos(lag), isFirstCopy);
     }
 
+    @Override
+    public boolean catchUp() throws IOException, InterruptedException {
+        long untilNanos = source.latestChangeNanos();
+        return await(() -> !isFirstCopy && !hasUnappliedChange(untilNanos));
+    }
+
+    /** Reads the log, because the offset does not advance over changes outside the scope. */
+    private boolean hasUnappliedChange(long untilNanos) throws IOException {
+        Counts counts = applier.counts();
+        if (counts.offsetNanos() >= untilNanos) return false;
+        if (counts.pending() > 0) return true;
+        // With the follower's id, the filer would end the follower's own subscription.
+        try (ChangeStream changes = source.follow(request(counts.offsetNanos(), 0).toBuilder()
+                .clearClientId()
+                .clearClientSupportsBatching()
+                .setUntilNs(untilNanos)
+                .build())) {
+            for (Optional<SubscribeMetadataResponse> next = changes.next(); next.isPresent(); next = changes.next()) {
+                if (change(next.get()).isPresent()) return true;
+            }
+        }
+        return false;
+    }
+
     private void run(long offsetNanos) throws InterruptedException {
         loadDesiredState();
         long start = offsetNanos == 0 ? runInitialCopy() : offsetNanos;
@@ -179,14 +203,19 @@ public final class ChangeFollower extends Follower {
     private long process(SubscribeMetadataResponse event) throws InterruptedException {
         // Heartbeats carry no change.
         if (!event.hasEventNotification()) return 0;
-        boolean isKnown = options.withheldSignature() != 0
-                && event.getEventNotification().getSignaturesList().contains(options.withheldSignature());
-        Optional<Change> change = isKnown
-                ? Optional.empty()
-                : Change.of(event).flatMap(options.scope()::restrict).filter(target::wants);
+        Optional<Change> change = change(event);
         if (change.isPresent()) applier.take(change.get(), event.getSerializedSize());
         else applier.passed(event.getTsNs());
         return event.getTsNs();
+    }
+
+    /** Returns the change that the target needs for an event, if any. */
+    private Optional<Change> change(SubscribeMetadataResponse event) {
+        boolean isKnown = options.withheldSignature() != 0
+                && event.getEventNotification().getSignaturesList().contains(options.withheldSignature());
+        return isKnown || !event.hasEventNotification()
+                ? Optional.empty()
+                : Change.of(event).flatMap(options.scope()::restrict).filter(target::wants);
     }
 
     private void maintain() throws InterruptedException {

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 public abstract sealed class Follower implements AutoCloseable permits ChangeFollower, QueueFollower {
     private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /**
      * Follower settings.
@@ -108,6 +109,30 @@ public abstract sealed class Follower implements AutoCloseable permits ChangeFol
     }
 
     public abstract FollowerStatus status();
+
+    /**
+     * Waits until every change that the source had at the time of the call is applied or recorded as failed. The caller
+     * bounds the wait by interrupting it.
+     *
+     * @return false if changes remain and cannot be applied now, because the follower is paused or a side is unavailable
+     * @throws IOException if the source cannot be asked for its changes
+     */
+    public boolean catchUp() throws IOException, InterruptedException {
+        return await(() -> status().pending() == 0);
+    }
+
+    /** A condition that may have to ask the source. */
+    interface Condition {
+        boolean holds() throws IOException;
+    }
+
+    final boolean await(Condition isCaughtUp) throws IOException, InterruptedException {
+        while (!isCaughtUp.holds()) {
+            if (applier.isPaused() || !waitReason.current().isEmpty()) return false;
+            ticker.sleep(POLL_INTERVAL);
+        }
+        return true;
+    }
 
     final FollowerStatus status(Counts counts, Duration lag, boolean isFirstCopy) {
         return new FollowerStatus(

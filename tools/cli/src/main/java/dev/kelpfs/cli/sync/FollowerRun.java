@@ -5,6 +5,7 @@ import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.OutputFormat;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.ToolRun;
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.core.json.JsonText;
 import dev.kelpfs.flags.Flag;
@@ -26,6 +27,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -33,6 +36,9 @@ import java.util.stream.Collectors;
 final class FollowerRun {
     private static final Duration REPORT_PERIOD = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    /** How long a stopping command may take to apply the remaining changes. */
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
+
     private static final int MAX_LISTED_PATHS = 10;
     private static final int MAX_MEBIBYTES = 1 << 20;
 
@@ -64,7 +70,7 @@ final class FollowerRun {
      * Blocks until the process is signaled to stop.
      *
      * @param followers the followers in this process
-     * @return false if any path is missing or stale on the target
+     * @return false if any path is missing or stale on the target, or changes from before the stop are still pending
      * @throws IOException if the metrics port cannot be opened
      */
     static boolean untilStopped(Invocation invocation, ToolRun tool, List<? extends Follower> followers)
@@ -86,16 +92,41 @@ final class FollowerRun {
             context.signals().awaitStop();
             printing.interrupt();
             reporting.interrupt();
-            return isComplete(tool, status.get());
+            boolean isCaughtUp = catchUp(context.ticker(), tool, followers);
+            return hasNoFailures(tool, status.get()) && isCaughtUp;
         }
     }
 
-    /** Returns whether all paths were replicated. Prints any failed paths as the command's final output. */
-    private static boolean isComplete(ToolRun tool, List<FollowerStatus> all) {
-        for (FollowerStatus follower : all) {
-            if (follower.isFirstCopy() || follower.pending() > 0)
-                tool.printMessage(follower.name() + ": stopped before all changes were copied; the next run resumes");
+    /** Waits for the changes that were made before the stop, and returns whether all have been applied. */
+    private static boolean catchUp(Ticker ticker, ToolRun tool, List<? extends Follower> followers)
+            throws InterruptedException {
+        Set<Follower> caughtUp = ConcurrentHashMap.newKeySet();
+        List<Thread> waiting = followers.stream()
+                .map(follower -> Thread.ofVirtual().start(() -> {
+                    try {
+                        if (follower.catchUp()) caughtUp.add(follower);
+                    } catch (IOException e) {
+                        tool.printMessage(follower.status().name() + ": " + e.getMessage());
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                }))
+                .toList();
+        long start = ticker.nanos();
+        for (Thread each : waiting) {
+            if (!each.join(STOP_TIMEOUT.minus(ticker.since(start)))) each.interrupt();
         }
+        List<? extends Follower> behind = followers.stream()
+                .filter(follower -> !caughtUp.contains(follower))
+                .toList();
+        for (Follower follower : behind)
+            tool.printMessage(
+                    follower.status().name() + ": stopped before all changes were copied; the next run resumes");
+        return behind.isEmpty();
+    }
+
+    /** Returns whether all paths were replicated. Prints any failed paths as the command's final output. */
+    private static boolean hasNoFailures(ToolRun tool, List<FollowerStatus> all) {
         List<FollowerStatus> incomplete =
                 all.stream().filter(follower -> follower.failed() > 0).toList();
         for (FollowerStatus follower : incomplete) {
