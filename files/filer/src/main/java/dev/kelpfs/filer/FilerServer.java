@@ -63,6 +63,8 @@ import dev.kelpfs.namespace.rules.PathPlacement;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.RocksDbStore;
 import dev.kelpfs.namespace.store.external.StoreOwner;
+import dev.kelpfs.serving.InFlightUploads;
+import dev.kelpfs.serving.MetricFactory;
 import dev.kelpfs.serving.RequestMetrics;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerBuilder;
@@ -80,6 +82,7 @@ import java.util.function.Supplier;
 /** Starts filers. */
 public final class FilerServer {
 
+    private static final String METRIC_PREFIX = "SeaweedFS_filer_";
     private static final Duration RETENTION_INTERVAL = Duration.ofHours(1);
     private static final Duration LOCK_CLEANUP_INTERVAL = Duration.ofSeconds(5);
     private static final int DRAFT_CHECKS_PER_TIMEOUT = 5;
@@ -125,7 +128,11 @@ public final class FilerServer {
                         environment.random(),
                         environment.fatal()));
         SyncingStore store = server.addComponent(SyncingStore.open(
-                config.get(FilerConfig.STORE_DECORATOR).apply(opened),
+                new MeasuredStore(
+                        config.get(FilerConfig.STORE_DECORATOR).apply(opened),
+                        config.get(FilerConfig.DATABASE).isPresent() ? "database" : "embedded",
+                        environment.metrics(),
+                        environment.ticker()),
                 config.get(FilerConfig.DURABILITY),
                 local,
                 environment.ticker()));
@@ -266,10 +273,11 @@ public final class FilerServer {
                 buckets,
                 config.settings(),
                 server.access(),
+                new InFlightUploads(new MetricFactory(environment.metrics(), METRIC_PREFIX)),
                 environment.clock(),
                 environment.ticker(),
                 environment.random());
-        RequestMetrics metrics = new RequestMetrics(environment.metrics(), "SeaweedFS_filer_");
+        RequestMetrics metrics = new RequestMetrics(environment.metrics(), METRIC_PREFIX);
         server.http(FilerRoutes.of(parts), options -> FilerRoutes.decorate(options, config.settings(), metrics));
         config.get(HttpSettings.READ_ONLY_PORT)
                 .ifPresent(port -> server.http(

@@ -26,6 +26,7 @@ import dev.kelpfs.http.Routes;
 import dev.kelpfs.namespace.BucketPaths;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.serving.AccessControl;
+import dev.kelpfs.serving.InFlightUploads;
 import dev.kelpfs.serving.RequestKind;
 import dev.kelpfs.serving.RequestMetrics;
 import io.netty.handler.codec.http.HttpMethod;
@@ -91,7 +92,7 @@ public final class FilerRoutes {
         this.deletions = new Deletions(parts.namespace, settings.get(HttpSettings.DELETES_RECURSIVELY));
         this.tags = new TagRequests(parts.namespace);
         this.proxy = parts.proxy;
-        this.limits = new UploadLimits(settings);
+        this.limits = new UploadLimits(settings, parts.inFlight);
         this.limited = limits.limiting(this::respond);
         this.origins = new CorsPolicy(
                 settings.get(HttpSettings.ALLOWED_ORIGINS), READ_WRITE_METHODS, settings.get(HttpSettings.TUS_PATH));
@@ -124,6 +125,7 @@ public final class FilerRoutes {
             BucketPaths buckets,
             Settings settings,
             AccessControl access,
+            InFlightUploads inFlight,
             InstantSource clock,
             Ticker ticker,
             RandomGenerator random) {}

@@ -7,6 +7,7 @@ import dev.kelpfs.filesystem.MemoryReads.WouldBlockException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.operation.S3Operation;
+import dev.kelpfs.serving.InFlightUploads;
 import dev.kelpfs.serving.MetricFactory;
 import dev.kelpfs.serving.PlainCounter;
 import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
@@ -42,6 +43,7 @@ public final class Monitor {
     /** In-flight requests, by method. */
     private final Map<String, GaugeDataPoint> inFlightGauges;
 
+    private final InFlightUploads uploads;
     private final Counter received;
     private final Counter sent;
     private final Histogram firstByteMillis;
@@ -55,6 +57,7 @@ public final class Monitor {
         this.listeners = List.copyOf(listeners);
         MetricFactory metrics = new MetricFactory(registry, PREFIX);
         requests = metrics.counter("request_total", "number of requests handled", "type", "code", "bucket");
+        uploads = new InFlightUploads(metrics);
         received = metrics.counter("bucket_traffic_received_bytes_total", "bytes received in request bodies", "bucket");
         sent = metrics.counter(
                 "bucket_traffic_sent_bytes_total", "bytes of objects in responses to downloads", "bucket");
@@ -120,6 +123,7 @@ public final class Monitor {
         long start = ticker.nanos();
         GaugeDataPoint inFlight = requireNonNull(inFlightGauges.get(method(exchange)));
         inFlight.inc();
+        uploads.began(exchange.request);
         try {
             Response response = handling.run();
             long nanos = ticker.nanos() - start;
@@ -134,6 +138,7 @@ public final class Monitor {
             throw e;
         } finally {
             inFlight.dec();
+            uploads.ended(exchange.request);
         }
     }
 

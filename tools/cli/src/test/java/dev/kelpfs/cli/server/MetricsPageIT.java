@@ -58,8 +58,9 @@ class MetricsPageIT {
             ## SeaweedFS dashboards
 
             Metrics that start with `SeaweedFS_` have the names that SeaweedFS 4.44 uses, so its dashboards work. The `type`
-            label of S3 requests names the operation, such as `GET_OBJECT`. Panels for these metrics stay empty, because Kelp
-            does not export them:
+            label of S3 requests names the operation, such as `GET_OBJECT`. Panels for the Go runtime stay empty, and so do
+            those for the following metrics. Most describe parts that Kelp does not have, such as the aggregation of filer logs, the
+            lifecycle scheduler and buckets that turn read-only at their quota.
 
             """;
 
