@@ -268,13 +268,15 @@ class StreamsIT {
         long before = newKey();
         for (int i = 0; i < requests; i++)
             stream.onNext(AssignRequest.newBuilder().setCount(1).build());
-        AtomicLong last = new AtomicLong(before);
-        Await.until("key allocation stalls", Duration.ofSeconds(60), () -> {
-            Thread.sleep(300);
-            long now = newKey();
-            return now - last.getAndSet(now) == 1 && now > before + 2;
+        AtomicLong probes = new AtomicLong();
+        AtomicLong streamed = new AtomicLong();
+        Await.until("the stream takes no key during 25 other requests", Duration.ofSeconds(60), () -> {
+            long key = 0;
+            for (int i = 0; i < 25; i++) key = newKey();
+            long taken = key - before - probes.addAndGet(25);
+            return streamed.getAndSet(taken) == taken && taken > 0;
         });
-        assertThat(last.get() - before).isLessThan(requests);
+        assertThat(streamed.get()).isLessThan(requests);
 
         call.get().request(requests);
         for (int i = 0; i < requests; i++)
