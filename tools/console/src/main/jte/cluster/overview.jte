@@ -82,7 +82,11 @@
           · <strong>full in about ${Amounts.span(summary.growth().get().untilFull())}</strong>
         @endif
       </p>
-      <p class="muted">Volumes hold @template.part.size(usage.logicalBytes()) in @template.part.size(usage.rawBytes()) on disk, of which @template.part.size(usage.garbageBytes()) is garbage.</p>
+      <p class="muted">Kelp uses @template.part.size(usage.rawBytes()) of disk space for @template.part.size(usage.logicalBytes()) of data.
+        @if(usage.garbageBytes() > 0)
+          A vacuum can reclaim up to @template.part.size(usage.garbageBytes()).
+        @endif
+      </p>
     </section>
   @endif
 </div>

@@ -43,4 +43,5 @@
 <section class="card">
   @template.user.keyTable(session, keys)
   @template.part.more(!next.isEmpty(), PageLinks.to("keys", "after", next))
+  <p class="muted">Keys from environment variables, such as <code>MINIO_ROOT_USER</code>, are not listed.</p>
 </section>

@@ -1,7 +1,6 @@
 @import dev.kelpfs.console.page.Icon
 @import dev.kelpfs.console.page.PageLinks
 @import dev.kelpfs.console.user.ClientSettings
-@param String user
 @param ClientSettings settings
 <section class="health warning">
   @template.part.icon(Icon.KEY)
@@ -14,15 +13,19 @@
     <dt>Access key</dt><dd>@template.part.copy("Access key", settings.accessKey())</dd>
     <dt>Secret key</dt><dd>@template.part.copy("Secret key", settings.secretKey())</dd>
   </dl>
+  @if(settings.scope().isPresent())
+    <p class="muted">${settings.scope().get().access().title()} in bucket <strong>${settings.scope().get().bucket()}</strong>. The key cannot change bucket settings, such as lifecycle rules.</p>
+  @endif
 </section>
-<div class="columns">
+<div class="columns wide">
   @for(ClientSettings.Snippet snippet : settings.snippets())
     <section class="card snippet">
       <h2>${snippet.title()}</h2>
+      <p class="muted">${snippet.usage()}, then try <code>${snippet.example()}</code></p>
       <pre tabindex="0" aria-label="${snippet.title()}" data-copy>${snippet.text()}</pre>
       <button type="button" aria-label="Copy ${snippet.title()}" data-copy-button hidden>@template.part.icon(Icon.COPY)Copy</button>
       <a class="button" href="${snippet.dataUrl()}" download="${snippet.fileName()}">@template.part.icon(Icon.DOWNLOAD)Download ${snippet.fileName()}</a>
     </section>
   @endfor
 </div>
-<p><a class="button primary" href="${PageLinks.to("user", "name", user)}">Done</a></p>
+<p><a class="button primary" href="${PageLinks.to("user", "name", settings.user())}">Done</a></p>

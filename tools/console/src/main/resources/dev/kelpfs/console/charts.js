@@ -53,7 +53,8 @@ export async function draw(root) {
       series: [{ label: 'time', value: (plot, at) => at == null ? '–' : new Date(at * 1000).toLocaleTimeString() },
         ...names.map((name, index) => ({
           label: name, stroke: colors[index], width: 2, points: { show: false }, fill: index === 0 ? `color-mix(in srgb, ${colors[0]} 12%, transparent)` : undefined,
-          value: (plot, value) => value == null ? '–' : value.toLocaleString(undefined, { maximumFractionDigits: 1 }),
+          // Away from the pointer, the legend shows the latest value.
+          value: (plot, value, series, at) => (at == null ? plot.data[series].at(-1) : value)?.toLocaleString(undefined, { maximumFractionDigits: 1 }) ?? '–',
         }))],
     }, [times, ...names.map((name, index) => numbers(container.dataset[`line${index}`]))], container);
     drawn.set(container, chart);

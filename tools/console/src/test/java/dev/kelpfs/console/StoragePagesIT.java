@@ -229,7 +229,11 @@ class StoragePagesIT {
                 .body();
         String endpoint = "http://" + cluster.gateway.server().address().http();
         assertThat(page)
-                .contains("AWS_ENDPOINT_URL=" + endpoint, "endpoint_url = " + endpoint, "\nendpoint = " + endpoint);
+                .contains(
+                        "AWS_ENDPOINT_URL=" + endpoint,
+                        "endpoint_url = " + endpoint,
+                        "\nendpoint = " + endpoint,
+                        "mc alias set kelp-");
         try (Browser backup =
                 logIn(cluster.console, find("ACCESS_KEY_ID=(\\S+)", page), find("SECRET_ACCESS_KEY=(\\S+)", page))) {
             assertThat(upload(backup, "mine", "a", "1")).isEqualTo(200);

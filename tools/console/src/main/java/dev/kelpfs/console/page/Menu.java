@@ -6,10 +6,10 @@ import java.util.List;
 public enum Menu {
     BUCKETS(Group.STORAGE, "Buckets", Icon.BUCKET, "buckets|bucket|objects|objects-delete|object|versions|deleted"),
     TABLES(Group.STORAGE, "Tables", Icon.TABLE, "tables|table"),
-    OVERVIEW(Group.STORAGE, "Overview", Icon.GAUGE, ""),
     KEYS(Group.STORAGE, "Access keys", Icon.KEY, "keys|key-create|bucket-key-create"),
     USERS(Group.STORAGE, "Users", Icon.USERS, "users|user|groups|group|policies|policy|inline-policy|sessions"),
     RECOVERY(Group.STORAGE, "Recovery", Icon.HISTORY, "recovery|restore"),
+    OVERVIEW(Group.CLUSTER, "Overview", Icon.GAUGE, ""),
     SERVERS(Group.CLUSTER, "Servers", Icon.SERVER, "servers|flags"),
     VOLUMES(Group.CLUSTER, "Volumes", Icon.LAYERS, "volumes"),
     REPAIRS(Group.CLUSTER, "Repairs", Icon.WRENCH, "repairs"),

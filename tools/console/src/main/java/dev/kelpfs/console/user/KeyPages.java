@@ -90,7 +90,7 @@ public final class KeyPages {
     private Response create(PageContext context) throws IOException {
         String user = context.required("user");
         context.audit("access key created for user " + user);
-        return createAndShow(context, user);
+        return createAndShow(context, user, Optional.empty());
     }
 
     /** Creates a user that can access one bucket, and a key for it. */
@@ -104,21 +104,22 @@ public final class KeyPages {
         iam.call(context, "CreateUser", "UserName", user);
         try {
             iam.call(context, "PutUserPolicy", "UserName", user, "PolicyName", bucket, "PolicyDocument", policy);
-            return createAndShow(context, user);
+            return createAndShow(context, user, Optional.of(new ClientSettings.Scope(bucket, access)));
         } catch (HttpException e) {
             throw new HttpException(e.status(), "user " + user + " was created, but has no access key: " + e.reason());
         }
     }
 
     /** Creates a key and shows its secret, which cannot be retrieved later. */
-    private Response createAndShow(PageContext context, String user) throws IOException {
+    private Response createAndShow(PageContext context, String user, Optional<ClientSettings.Scope> scope)
+            throws IOException {
         String url = endpoint.orPlaceholder(context);
         ResponseDocument key = iam.call(context, "CreateAccessKey", "UserName", user);
         return context.show(
                 "Access key created for " + user,
                 "",
                 TEMPLATES.userNewKey(
-                        user, new ClientSettings(url, key.text("AccessKeyId"), key.text("SecretAccessKey"))));
+                        new ClientSettings(url, user, key.text("AccessKeyId"), key.text("SecretAccessKey"), scope)));
     }
 
     private Response change(PageContext context) throws IOException {
