@@ -8,41 +8,44 @@ import { join, resolve } from 'node:path';
 
 const START_MS = 300_000;
 const HOST = '127.0.0.1';
+let nextPort = 11_000 + Math.floor(Math.random() * 5000);
 
 export async function freePort() {
-  // The gRPC port is 10000 above.
+  const isFree = port => new Promise(answer => {
+    const server = createSocket().on('error', () => answer(false)).listen(port, () => server.close(() => answer(true)));
+  });
+  // The gRPC port is 10000 above. Both stay below the range from which outgoing connections get their ports.
   while (true) {
-    const port = await new Promise(found => {
-      const server = createSocket().listen(0, HOST, () => {
-        const { port } = server.address();
-        server.close(() => found(port));
-      });
-    });
-    if (port < 50_000) return port;
+    const port = nextPort++;
+    if (await isFree(port) && await isFree(port + 10_000)) return port;
   }
 }
 
-function weed(directory, ...flags) {
+function weed(directory, environment, ...flags) {
   const command = (process.env.KELP_WEED ?? resolve('weed')).split(' ');
   return spawn(command[0], [...command.slice(1), ...flags], {
-    cwd: directory, env: { ...process.env, KELP_LOCAL_KEY_DIR: join(directory, 'keys') }, stdio: ['pipe', 'pipe', 'pipe'],
+    cwd: directory, env: { ...process.env, ...environment, KELP_LOCAL_KEY_DIR: join(directory, 'keys') }, stdio: ['pipe', 'pipe', 'pipe'],
   });
 }
 
 async function end(child) {
-  if (child.exitCode !== null) return;
+  if (child.exitCode !== null || child.signalCode !== null) return;
   const ended = new Promise(done => child.on('exit', done));
   child.kill();
   await ended;
 }
 
-/** Starts weed mini. @param security its security.toml @returns its printed link, the key of its first user, the address of S3, and functions */
-export async function start(security) {
+/**
+ * Starts weed mini.
+ * @param security its security.toml
+ * @returns its printed link, the generated key if there is one, the address of S3, and functions
+ */
+export async function start(security, environment = {}, ...flags) {
   const directory = mkdtempSync(join(tmpdir(), 'kelp-console-'));
   writeFileSync(join(directory, 'security.toml'), security, { mode: 0o600 });
   const ports = {};
   for (const each of ['master', 'volume', 'filer', 's3', 'webdav', 'admin']) ports[each] = await freePort();
-  const child = weed(directory, 'mini', `-dir=${directory}`, ...Object.entries(ports).map(([name, port]) => `-${name}.port=${port}`));
+  const child = weed(directory, environment, 'mini', `-dir=${directory}`, ...flags, ...Object.entries(ports).map(([name, port]) => `-${name}.port=${port}`));
   const children = [child];
   let out = '';
   let log = '';
@@ -56,24 +59,27 @@ export async function start(security) {
     });
     child.on('exit', code => failed(new Error(`weed mini ended with ${code}:\n${out}${log.slice(-2000)}`)));
   });
+  async function run(input, ...command) {
+    const tool = weed(directory, environment, ...command);
+    let printed = '';
+    for (const stream of [tool.stdout, tool.stderr]) stream.on('data', text => { printed += text; });
+    tool.stdin.end(input);
+    await new Promise(done => tool.on('close', done));
+    return printed;
+  }
   return {
     link,
-    key: out.match(/AWS_ACCESS_KEY_ID=(\S+)/)[1],
-    secret: out.match(/AWS_SECRET_ACCESS_KEY=(\S+)/)[1],
+    key: out.match(/AWS_ACCESS_KEY_ID=(\S+)/)?.[1],
+    secret: out.match(/AWS_SECRET_ACCESS_KEY=(\S+)/)?.[1],
     s3: `http://${HOST}:${ports.s3}`,
+    /** Runs weed with the given standard input and arguments. @returns what it prints */
+    run,
     /** Runs a command of weed shell. @returns what it prints */
-    async shell(command) {
-      const shell = weed(directory, 'shell', `-master=${HOST}:${ports.master}`);
-      let printed = '';
-      for (const stream of [shell.stdout, shell.stderr]) stream.on('data', text => { printed += text; });
-      shell.stdin.end(`${command}\n`);
-      await new Promise(done => shell.on('exit', done));
-      return printed;
-    },
+    shell: command => run(`${command}\n`, 'shell', `-master=${HOST}:${ports.master}`),
     /** Continuously replicates all files to a directory until shutdown. */
     startBackup() {
       writeFileSync(join(directory, 'replication.toml'), `[sink.local]\nenabled = true\ndirectory = "${directory}/copy"\n`);
-      children.push(weed(directory, 'filer.backup', `-filer=${HOST}:${ports.filer}`, '-filerPath=/buckets'));
+      children.push(weed(directory, environment, 'filer.backup', `-filer=${HOST}:${ports.filer}`, '-filerPath=/buckets'));
     },
     async stop() {
       for (const each of children.reverse()) await end(each);

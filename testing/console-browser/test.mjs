@@ -1,10 +1,11 @@
-// Drives the console in Chromium as an administrator, a viewer and an unprivileged user, then checks every page.
+// Drives the console in Chromium as an administrator, a viewer and an unprivileged user, checks every page, and migrates from MinIO.
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from 'playwright-core';
+import { comeFromMinio } from './from-minio.mjs';
 import { looker } from './look.mjs';
 import { settings, startProvider, trust } from './provider.mjs';
 import { freePort, start, startHook, startProxy } from './server.mjs';
@@ -417,6 +418,8 @@ try {
     await page.goto(`${origin}/buckets`);
     await page.getByLabel('Access key').waitFor();
   });
+  await server.stop();
+  await comeFromMinio(step, logIn, screenshots);
   console.log(`${steps} steps passed; screenshots are in ${screenshots}`);
 } finally {
   await browser.close();
