@@ -22,7 +22,11 @@ case $part in
         has -max "$@" || set -- -max=0 "$@"
         exec weed -logtostderr=true volume -dir=/data "$@"
         ;;
+    minio) exec weed "$@" ;;
     server)
+        # A command that was written for MinIO goes to weed unchanged, which then prints its equivalent.
+        case ${1:--} in [!-]*) exec weed server "$@" ;; esac
+        if has -address "$@" || has -console-address "$@"; then exec weed server "$@"; fi
         has -volume.max "$@" || set -- -volume.max=0 "$@"
         exec weed -logtostderr=true server -dir=/data -master.volumeSizeLimitMB=1024 "$@"
         ;;

@@ -269,7 +269,11 @@ public final class ServerBuilder {
             } catch (IOException e) {
                 if (each.isRequired) throw e;
                 LoggerFactory.getLogger(ServerBuilder.class)
-                        .warn("starting without the {}: {}", each.name, e.getMessage());
+                        .warn(
+                                "starting without the {}, because port {} is unavailable: {}",
+                                each.name,
+                                each.port,
+                                Objects.requireNonNullElse(e.getCause(), e).getMessage());
                 continue;
             }
             ports.put(each.name, http.port());

@@ -61,6 +61,9 @@ final class MinioArguments {
             hasMinioFlag |= flag.matches();
         }
         if (!hasMinioFlag && !isOnlyMinio) return Optional.empty();
+        // MinIO's default address is not Kelp's.
+        if (isOnlyMinio && flags.stream().noneMatch(flag -> flag.startsWith("-s3.port=")))
+            flags.addAll(listener("s3", ":9000"));
         global.add("mini");
         if (!directories.isEmpty()) global.add("-dir=" + String.join(",", directories));
         global.addAll(flags);

@@ -51,6 +51,14 @@ class ContainerTest {
         return output.strip();
     }
 
+    @Test
+    void leavesMinioCommandsUnchanged() throws Exception {
+        assertThat(run("server /data", Map.of())).isEqualTo("server /data");
+        assertThat(run("minio server /data", Map.of())).isEqualTo("server /data");
+        assertThat(run("server --console-address :9001 /data", Map.of()))
+                .isEqualTo("server --console-address :9001 /data");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -166,7 +166,7 @@ class WeedTest {
                         "  weed -log_json mini -dir=/disk1,/disk2,/disk3 -admin.ip.bind=0.0.0.0 -admin.port=9001"
                                 + " -s3.ip.bind=0.0.0.0 -s3.port=9000",
                         "  weed mini -bucket=a -s3.cert.file=/c/public.crt -s3.key.file=/c/private.key",
-                        "  weed mini -dir=/data");
+                        "  weed mini -dir=/data -s3.ip.bind=0.0.0.0 -s3.port=9000");
     }
 
     @Test

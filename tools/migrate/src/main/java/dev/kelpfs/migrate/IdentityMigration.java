@@ -43,7 +43,7 @@ final class IdentityMigration {
             MinioPolicy policy = MinioPolicy.of(each.getValue());
             policies.put(each.getKey(), policy);
             if (store("Policy", "policy", each.getKey(), Map.of("PolicyDocument", policy.document())))
-                report.add(Count.IDENTITIES, 1);
+                report.add(Count.POLICIES, 1);
             else failedPolicies.add(each.getKey());
         }
         Map<String, JsonNode> users = archive.all("users");
@@ -141,7 +141,7 @@ final class IdentityMigration {
                         .toString());
         MinioPolicy.ofServiceAccount(account.path("sessionPolicy"))
                 .ifPresent(limit -> form.put("PolicyDocument", limit.document()));
-        if (store("ServiceAccount", "service account", key, form)) report.add(Count.IDENTITIES, 1);
+        if (store("ServiceAccount", "service account", key, form)) report.add(Count.SERVICE_ACCOUNTS, 1);
     }
 
     /** Stores a user or group with its policies. As in MinIO, the name of a policy that does not exist has no effect. */
@@ -164,7 +164,7 @@ final class IdentityMigration {
                 label,
                 name,
                 Map.of("Record", record.put("policyNames", names).toString()));
-        if (isStored) report.add(Count.IDENTITIES, 1);
+        if (isStored) report.add(type.equals("Group") ? Count.GROUPS : Count.USERS, 1);
         return isStored;
     }
 

@@ -22,8 +22,11 @@ public final class Report {
         DELETED,
         /** Versions that the source does not have, and that were kept. */
         ONLY_IN_KELP,
-        /** Users, service accounts, groups and policies. */
-        IDENTITIES,
+        USERS,
+        SERVICE_ACCOUNTS,
+        GROUPS,
+        /** Including MinIO's built-in ones. */
+        POLICIES,
         /** Everything that was not carried over. */
         FAILED
     }

@@ -185,7 +185,10 @@ public final class MigrateCommand {
         optional.put("tags or locks updated", Count.UPDATED);
         optional.put("deleted", Count.DELETED);
         optional.put(options.deletes() ? "only in Kelp" : "only in Kelp (see -delete)", Count.ONLY_IN_KELP);
-        optional.put("users, keys, groups, policies", Count.IDENTITIES);
+        optional.put("users", Count.USERS);
+        optional.put("service accounts", Count.SERVICE_ACCOUNTS);
+        optional.put("groups", Count.GROUPS);
+        optional.put("policies, with built-in ones", Count.POLICIES);
         optional.put("not migrated", Count.FAILED);
         optional.forEach((label, count) -> {
             if (report.get(count) > 0) lines.add(row(label, report.get(count)));
@@ -206,7 +209,10 @@ public final class MigrateCommand {
                 .put("updated", report.get(Count.UPDATED))
                 .put("deleted", report.get(Count.DELETED))
                 .put("onlyInKelp", report.get(Count.ONLY_IN_KELP))
-                .put("identities", report.get(Count.IDENTITIES))
+                .put("users", report.get(Count.USERS))
+                .put("serviceAccounts", report.get(Count.SERVICE_ACCOUNTS))
+                .put("groups", report.get(Count.GROUPS))
+                .put("policies", report.get(Count.POLICIES))
                 .put("failed", report.get(Count.FAILED)));
     }
 }

@@ -145,9 +145,10 @@ public final class S3Command {
     /** Adds an administrator for each access key in the environment. */
     static Identities withEnvironment(Identities identities, SettingSource flags) {
         Identities all = identities;
-        for (Optional<AccessKey> key : List.of(
-                EnvironmentKeys.minio(flags.environment(), flags.files()), EnvironmentKeys.aws(flags.environment()))) {
-            if (key.isEmpty()) continue;
+        Optional<AccessKey> root = EnvironmentKeys.minio(flags.environment(), flags.files());
+        if (root.isPresent()) all = all.with(root.get(), Identity.administrator("root"));
+        Optional<AccessKey> key = EnvironmentKeys.aws(flags.environment());
+        if (key.isPresent()) {
             String id = key.get().id();
             all = all.with(
                     key.get(),

@@ -500,6 +500,7 @@ class SettingsTest {
         world.environment.put("MINIO_ROOT_PASSWORD_FILE", "/run/secrets/root");
         world.textFiles.put("/run/secrets/root", "secret\n");
         assertThat(identities.get().administrator()).contains(new AccessKey("root", "secret"));
+        assertThat(identities.get().hasName("root")).isTrue();
         assertThat(EnvironmentKeys.notice(world.environment))
                 .contains("MINIO_ROOT_USER", "does not read MINIO_DOMAIN;");
     }
