@@ -1,7 +1,7 @@
 // A new user's path through docs/moving-from-minio.md, with a real MinIO and real clients.
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort, start } from './server.mjs';
@@ -39,7 +39,7 @@ export async function comeFromMinio(step, logIn, screenshots) {
         for user in alice bob; do mc admin user add minio $user $user-secret; done
         mc admin policy attach minio photos --user alice; mc admin policy attach minio readonly --user bob
         mc admin cluster iam export minio`);
-      const printed = await server.run(readFileSync(join(cwd, 'minio-iam-info.zip')), 'migrate', `-from=http://${source}`, `-to=${server.s3}`, '-iam=/dev/stdin');
+      const printed = await server.run('', 'migrate', `-from=http://${source}`, `-to=${server.s3}`, `-iam=${join(cwd, 'minio-iam-info.zip')}`);
       assert.match(printed, /Migration complete.*users +2/s);
       sh(`for user in alice bob; do mc alias set $user ${server.s3} $user $user-secret; done`);
       assert.equal(sh('mc ls --versions alice/photos'), sh('mc ls --versions minio/photos'));
