@@ -8,6 +8,7 @@ import java.util.Arrays;
  */
 final class ChunkBuffer implements AutoCloseable {
     final ChunkMemory.Reservation small;
+    final ChunkMemory.Reservation slow;
     final ChunkMemory.Reservation large;
     private final ChunkMemory memory;
     private final int chunkBytes;
@@ -21,6 +22,7 @@ final class ChunkBuffer implements AutoCloseable {
         this.memory = memory;
         this.chunkBytes = chunkBytes;
         this.small = memory.emptySmallReservation();
+        this.slow = memory.emptySlowReservation();
         this.large = memory.emptyReservation();
     }
 
@@ -47,6 +49,8 @@ final class ChunkBuffer implements AutoCloseable {
         if (isReusable && bytes.length == chunkBytes) memory.recycle(bytes);
         isReusable = false;
         small.close();
+        slow.close();
+
         large.close();
     }
 }

@@ -12,8 +12,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits the memory that all uploads and downloads in a process use for buffering chunks. A quarter is set aside for
- * the small buffers with which uploads begin, so that many slow clients cannot take the memory for whole chunks.
+ * Limits the memory that all uploads and downloads in a process use for buffering chunks. An eighth is set aside for
+ * the small buffers with which uploads begin, and another for those of slow uploads, so that many slow clients delay
+ * only each other.
  * Downloads get half as much again, separately, because a copy reads while it holds the buffer of its upload.
  * Requests are granted in FIFO order. Thread-safe.
  *
@@ -21,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ChunkMemory {
     private static final int UNIT_BYTES = 1 << 10;
-    private static final int SMALL_DIVISOR = 4;
+    private static final int SMALL_DIVISOR = 8;
 
     /** The threads and requests that store a chunk use memory too, however small the chunk is. */
     private static final int BYTES_PER_WRITE = 128 << 10;
@@ -31,6 +32,8 @@ public final class ChunkMemory {
     private final Pool reads;
     private final Pool writes;
     private final Pool small;
+    private final Pool slow;
+
     private final Pool large;
     private final Ticker ticker;
 
@@ -51,7 +54,8 @@ public final class ChunkMemory {
     public ChunkMemory(long bytes, Ticker ticker) {
         if (bytes < UNIT_BYTES) throw new IllegalArgumentException("chunk memory must be at least 1 KiB, got " + bytes);
         this.small = new Pool(bytes / SMALL_DIVISOR);
-        this.large = new Pool(bytes - bytes / SMALL_DIVISOR);
+        this.slow = new Pool(bytes / SMALL_DIVISOR);
+        this.large = new Pool(bytes - 2 * (bytes / SMALL_DIVISOR));
         this.writes = new Pool(Math.max(MIN_WRITES, bytes / BYTES_PER_WRITE) * UNIT_BYTES);
         this.reads = new Pool(bytes / 2);
         this.ticker = ticker;
@@ -152,9 +156,13 @@ public final class ChunkMemory {
         return new Reservation(reads, 0);
     }
 
-    /** Blocks until another chunk may be stored. The caller may hold buffers, because running writes wait for no memory. */
-    Reservation acquireWrite() throws InterruptedIOException {
-        return writes.acquire(1);
+    /**
+     * Blocks until another chunk may be stored. The caller may hold buffers, because running writes wait for no memory.
+     * A large chunk never waits: its buffer already limits how many there are, and would sit idle behind the small chunks
+     * of slow clients.
+     */
+    Reservation acquireWrite(int chunkBytes) throws InterruptedIOException {
+        return writes.acquire(chunkBytes >= BYTES_PER_WRITE ? 0 : 1);
     }
 
     /** Returns an empty reservation for a whole chunk of an upload. */
@@ -165,6 +173,11 @@ public final class ChunkMemory {
     /** Returns an empty reservation for the first bytes of an upload. */
     Reservation emptySmallReservation() {
         return new Reservation(small, 0);
+    }
+
+    /** Returns an empty reservation for a small chunk of an upload that has proved to be slow. */
+    Reservation emptySlowReservation() {
+        return new Reservation(slow, 0);
     }
 
     /** Returns an array with arbitrary content, for which the caller has a reservation. */

@@ -8,13 +8,13 @@ import java.time.Duration;
 /**
  * Reads a stream into chunk buffers within the memory limit. A stream begins with small buffers, and gets memory for
  * whole chunks once it has proved to be fast. If memory is short, the stream is not read until its turn comes. If that
- * takes too long, or if the stream is slow while others are waiting, the chunk ends early. Not thread-safe.
+ * takes too long, or if the stream is slow while others are waiting, the chunk ends early. Slow streams have a separate
+ * queue. Their data collects in the socket while they wait, so a longer queue yields larger chunks. Not thread-safe.
  */
 final class ChunkSplitter {
     /** The first buffer needs no reservation. It is part of the cost of a connection. */
     private static final int FREE_BYTES = 4 << 10;
 
-    private static final int GROWTH_FACTOR = 4;
     private static final int MAX_SMALL_BYTES = 64 << 10;
 
     /** The burst that proves a stream to be fast. It exceeds what a slow client sends while it waits for its turn. */
@@ -22,6 +22,13 @@ final class ChunkSplitter {
 
     private static final Duration TRIAL_WAIT = Duration.ofSeconds(1);
     private static final Duration MAX_WAIT = Duration.ofSeconds(20);
+    private static final Duration MAX_SMALL_WAIT = Duration.ofMinutes(2);
+
+    /**
+     * How long a stream that got no small buffer may store tiny chunks to prove that it is fast. If these writes fall
+     * behind, even a slow stream always has data ready.
+     */
+    private static final long MAX_TRIAL_NANOS = Duration.ofSeconds(10).toNanos();
 
     /** A burst ends when the stream has fallen a turn behind this pace, which is 250 KB/s. */
     private static final long BURST_NANOS_PER_BYTE = 4_000;
@@ -45,7 +52,9 @@ final class ChunkSplitter {
     private long burstNanos;
 
     private boolean hasBeenSlow;
-    private boolean hasLostSmallWait;
+    private boolean hasLostTrialWait;
+    private long lostTrialWaitNanos;
+
     private boolean hasEnded;
 
     /**
@@ -87,6 +96,8 @@ final class ChunkSplitter {
         if (buffer.large.tryGrow(maxBytes, isFast() ? MAX_WAIT : Duration.ZERO)) {
             buffer.resize(maxBytes);
             buffer.small.close();
+            buffer.slow.close();
+
             takeTurn(buffer, buffer.large);
         } else {
             fillSmall(buffer, maxBytes);
@@ -100,22 +111,31 @@ final class ChunkSplitter {
     /** Returns false if the chunk must end, because the stream has ended or memory is short. */
     private boolean fillSmall(ChunkBuffer buffer, int maxChunkBytes) throws IOException {
         int maxBytes = Math.min(maxChunkBytes, MAX_SMALL_BYTES);
-        while (buffer.length < maxBytes) {
-            int capacity = Math.min(maxBytes, Math.max(FREE_BYTES, buffer.length * GROWTH_FACTOR));
-            if (capacity > FREE_BYTES && !buffer.small.tryGrow(capacity, smallWait(buffer))) {
-                hasLostSmallWait = true;
-                return false;
-            }
-            buffer.resize(capacity);
+        if (buffer.length == 0) {
+            buffer.resize(Math.min(maxBytes, FREE_BYTES));
             if (!takeTurn(buffer, buffer.small)) return false;
         }
-        return true;
+        if (buffer.length == maxBytes) return true;
+        boolean isOnTrial = isOnTrial();
+        // A stream that has just delivered a small buffer in one burst will not hold the next one for long.
+        ChunkMemory.Reservation queue = isOnTrial || burstBytes >= MAX_SMALL_BYTES ? buffer.small : buffer.slow;
+        if (!(isOnTrial ? reserveForTrial(buffer, maxBytes) : queue.tryGrow(maxBytes, MAX_SMALL_WAIT))) return false;
+        buffer.resize(maxBytes);
+        return takeTurn(buffer, queue);
     }
 
-    /** A stream that may still prove to be fast waits briefly. Others wait only while they hold no reservation. */
-    private Duration smallWait(ChunkBuffer buffer) {
-        if (!hasBeenSlow || burstBytes >= MAX_SMALL_BYTES) return hasLostSmallWait ? Duration.ZERO : TRIAL_WAIT;
-        return buffer.length <= FREE_BYTES ? MAX_WAIT : Duration.ZERO;
+    /** Returns whether the stream has yet to prove either fast or slow. */
+    private boolean isOnTrial() {
+        if (hasBeenSlow || isFast()) return false;
+        return !hasLostTrialWait || memory.ticker().nanos() - lostTrialWaitNanos <= MAX_TRIAL_NANOS;
+    }
+
+    /** A stream that may still prove to be fast waits only briefly, and only once. */
+    private boolean reserveForTrial(ChunkBuffer buffer, int bytes) throws IOException {
+        if (buffer.small.tryGrow(bytes, hasLostTrialWait ? Duration.ZERO : TRIAL_WAIT)) return true;
+        if (!hasLostTrialWait) lostTrialWaitNanos = memory.ticker().nanos();
+        hasLostTrialWait = true;
+        return false;
     }
 
     /** Fills the buffer, and returns false if the stream ended or had to give way before that. */

@@ -92,7 +92,7 @@ final class ChunkUpload {
     private ChunkMemory.Reservation awaitTurn(ChunkBuffer buffer) throws InterruptedIOException {
         try {
             permits.acquire();
-            return memory.acquireWrite();
+            return memory.acquireWrite(buffer.length);
         } catch (InterruptedException | InterruptedIOException e) {
             buffer.close();
             throw Interrupts.asIoException("upload interrupted");

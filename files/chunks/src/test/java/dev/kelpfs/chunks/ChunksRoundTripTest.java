@@ -202,6 +202,41 @@ class ChunksRoundTripTest {
     }
 
     @Test
+    void slowUploadWaitsForASmallBufferWithoutDelayingFastOnes() throws Exception {
+        AtomicLong nanos = new AtomicLong();
+        ChunkMemory scarce = new ChunkMemory(1 << 20, nanos::get);
+        byte[] content = new Seed(5).bytes(60_000);
+        InputStream slow = new ByteArrayInputStream(content) {
+            @Override
+            public synchronized int read(byte[] target, int offset, int length) {
+                nanos.addAndGet(10_000_000_000L);
+                return super.read(target, offset, length);
+            }
+        };
+        Future<WrittenContent> waiting;
+        try (ChunkMemory.Reservation held = scarce.emptySlowReservation()) {
+            assertThat(held.tryGrow(1 << 20)).isTrue();
+            waiting = threads.submit(() -> write(scarce, slow));
+            while (!held.isContended() && !waiting.isDone()) Thread.yield();
+
+            assertThat(write(scarce, new ByteArrayInputStream(content)).chunks())
+                    .hasSize(1);
+        }
+        assertThat(waiting.get(2, TimeUnit.MINUTES).chunks()).hasSize(1);
+    }
+
+    @Test
+    void largeChunkDoesNotWaitBehindSmallOnes() throws Exception {
+        ChunkMemory scarce = new ChunkMemory(1 << 20, () -> 0);
+        for (int write = 0; write < 16; write++) scarce.acquireWrite(4096);
+
+        Future<WrittenContent> large =
+                threads.submit(() -> write(scarce, new ByteArrayInputStream(new Seed(5).bytes(400_000))));
+
+        assertThat(large.get(2, TimeUnit.MINUTES).chunks()).hasSize(1);
+    }
+
+    @Test
     void uploadThatSlowsDownGivesWayAtACipherBlock() throws Exception {
         AtomicLong nanos = new AtomicLong();
         ChunkMemory scarce = new ChunkMemory(1 << 20, nanos::get);
