@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A bounded queue between the event loop, which adds body fragments, and the single thread that reads them. */
 public final class BodyQueue implements BodyReader {
+    /** A reader that asked for more may still stop reading, so this is the most that is queued beyond the budget. */
+    private static final int MAX_WANTED_BYTES = 64 << 10;
+
     private final int windowBytes;
     private final BufferBudget budget;
     private final Runnable onDemand;
@@ -80,7 +83,8 @@ public final class BodyQueue implements BodyReader {
                 piece.release();
                 return true;
             }
-            ByteBuf queued = budget.isExceeded() ? compact(piece) : piece;
+            boolean mayWait = wantedBytes == 0 || budget.isExceeded();
+            ByteBuf queued = mayWait ? compact(piece) : piece;
             pieces.addLast(queued);
             queuedBytes += queued.readableBytes();
             budget.acquired(queued.readableBytes());
@@ -103,6 +107,11 @@ public final class BodyQueue implements BodyReader {
         } finally {
             piece.release();
         }
+    }
+
+    @GuardedBy("lock")
+    private void compactAll() {
+        for (int left = pieces.size(); left > 0; left--) pieces.addLast(compact(pieces.removeFirst()));
     }
 
     /** Marks the end of the body. Called after the last fragment has been added. */
@@ -156,6 +165,8 @@ public final class BodyQueue implements BodyReader {
             if (!await()) return END;
             moved = move(target);
             wantedBytes = target.remaining();
+            // The reader may not return for a long time.
+            if (queuedBytes - moved <= BufferBudget.SMALL_BYTES) compactAll();
             queuedBytes -= moved;
             budget.released(moved);
             hasSpace = full && queuedBytes <= window() / 2;
@@ -208,7 +219,7 @@ public final class BodyQueue implements BodyReader {
 
     /** Returns how many bytes may be queued. */
     int window() {
-        return Math.min(windowBytes, Math.max(budget.allowance(), wantedBytes));
+        return Math.min(windowBytes, Math.max(budget.allowance(), Math.min(wantedBytes, MAX_WANTED_BYTES)));
     }
 
     @GuardedBy("lock")

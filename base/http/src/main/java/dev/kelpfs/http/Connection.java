@@ -74,7 +74,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     /** Returns how much to read from the socket at a time. */
     int maxReadBytes() {
-        return body.maxReadBytes();
+        return body.maxReadBytes(serverContext.runtime().requestWindows());
     }
 
     ResponseWriter writer() {

@@ -80,8 +80,17 @@ final class IncomingBody {
         return !broken && (declaredBytes < 0 || declaredBytes - receivedBytes <= drainBytes);
     }
 
-    int maxReadBytes() {
-        return mode == Mode.STREAMING && queue != null ? queue.window() : Integer.MAX_VALUE;
+    /**
+     * Returns how much to read from the socket at a time.
+     *
+     * @param windows limits the bytes that are read before they have a reader
+     */
+    int maxReadBytes(BufferBudget windows) {
+        return switch (mode) {
+            case STREAMING -> queue == null ? windows.allowance() : queue.window();
+            case COMPLETE, UNDECIDED -> windows.allowance();
+            case COLLECTING, DISCARDING -> Integer.MAX_VALUE;
+        };
     }
 
     long receivedBytes() {

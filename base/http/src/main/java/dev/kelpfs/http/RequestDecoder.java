@@ -29,6 +29,9 @@ final class RequestDecoder extends HttpRequestDecoder {
     private boolean headStarted;
     private long bytesIn;
 
+    /** The size of the buffer that holds undecoded bytes during a pause, as charged to the budget of request bodies. */
+    private int chargedBytes;
+
     RequestDecoder(HttpLimits limits, Connection connection) {
         super(new HttpDecoderConfig()
                 .setMaxInitialLineLength(limits.maxUriBytes())
@@ -40,6 +43,7 @@ final class RequestDecoder extends HttpRequestDecoder {
     @Override
     protected void handlerRemoved0(ChannelHandlerContext ctx) throws Exception {
         headStarted = false;
+        charge(0);
         super.handlerRemoved0(ctx);
     }
 
@@ -130,6 +134,18 @@ final class RequestDecoder extends HttpRequestDecoder {
             super.channelRead(context, message);
         } finally {
             decoding = false;
+            charge(
+                    holdsBytes() && connection.isDecodingPaused()
+                            ? internalBuffer().capacity()
+                            : 0);
         }
+    }
+
+    private void charge(int bytes) {
+        if (bytes == chargedBytes) return;
+        BufferBudget budget = connection.serverContext().runtime().requestWindows();
+        budget.acquired(bytes);
+        budget.released(chargedBytes);
+        chargedBytes = bytes;
     }
 }

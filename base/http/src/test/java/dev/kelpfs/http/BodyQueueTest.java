@@ -2,6 +2,7 @@ package dev.kelpfs.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,6 +18,27 @@ class BodyQueueTest {
 
     private void read(int bytes) throws Exception {
         assertThat(queue.read(ByteBuffer.allocate(bytes))).isEqualTo(bytes);
+    }
+
+    @Test
+    void smallPieceThatWaitsForItsReaderReleasesTheReceiveBuffer() throws Exception {
+        ByteBuf received = Unpooled.buffer(32 << 10).writeZero(50);
+
+        queue.offer(received.slice());
+
+        assertThat(received.refCnt()).isZero();
+        read(50);
+    }
+
+    @Test
+    void restOfAPieceReleasesTheReceiveBuffer() throws Exception {
+        ByteBuf received = Unpooled.buffer(32 << 10).writeZero(32 << 10);
+        queue.offer(received.slice());
+
+        read((32 << 10) - 50);
+
+        assertThat(received.refCnt()).isZero();
+        read(50);
     }
 
     /**
