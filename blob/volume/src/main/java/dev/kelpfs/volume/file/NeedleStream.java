@@ -11,6 +11,7 @@ import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -26,6 +27,13 @@ final class NeedleStream implements NeedleContent {
     private static final int MIN_SENDFILE_BYTES = 256 << 10;
 
     private static final int SENDFILE_PIECE_BYTES = 512 << 10;
+
+    /**
+     * Limits the buffers that readers use outside the disk threads. Any number of virtual threads can be suspended in
+     * the allocator while they hold one.
+     */
+    private static final Semaphore INLINE_WINDOWS =
+            new Semaphore(2 * Runtime.getRuntime().availableProcessors());
 
     private final FoundNeedle needle;
     private final VerifiedData data;
@@ -108,7 +116,7 @@ final class NeedleStream implements NeedleContent {
         for (long at = from; at < end; ) {
             long start = at;
             long stop = pieceEnd(start, SENDFILE_PIECE_BYTES, end);
-            if (disk.call(() -> isIntact(start, stop))) {
+            if (isCachedAndIntact(start, stop) || disk.call(() -> isIntact(start, stop, false))) {
                 refCount.incrementAndGet();
                 sink.write(new Piece(start, (int) (stop - start)));
             } else {
@@ -118,13 +126,30 @@ final class NeedleStream implements NeedleContent {
         }
     }
 
-    /** Reads a piece into a pooled buffer, which is released before this thread waits for the client. */
-    private boolean isIntact(long from, long end) {
+    private boolean isCachedAndIntact(long from, long end) {
+        if (!INLINE_WINDOWS.tryAcquire()) return false;
+        try {
+            return isIntact(from, end, true);
+        } finally {
+            INLINE_WINDOWS.release();
+        }
+    }
+
+    /**
+     * Reads a piece into a pooled buffer, which is released before this thread waits for the client.
+     *
+     * @param cachedOnly return false instead of waiting for the disk
+     */
+    private boolean isIntact(long from, long end, boolean cachedOnly) {
         ByteBuf window = buffers.directBuffer(PIECE_BYTES, PIECE_BYTES);
         try {
             long stop = data.blockEnd(end);
-            for (long at = VerifiedData.blockStart(from); at < stop; at += PIECE_BYTES)
-                data.read(window.nioBuffer(0, (int) Math.min(PIECE_BYTES, stop - at)), at);
+            for (long at = VerifiedData.blockStart(from); at < stop; at += PIECE_BYTES) {
+                ByteBuffer blocks = window.nioBuffer(0, (int) Math.min(PIECE_BYTES, stop - at))
+                        .slice();
+                if (!cachedOnly) data.read(blocks, at);
+                else if (!data.readBlocksNow(blocks, at)) return false;
+            }
             return true;
         } catch (IOException e) {
             // The copying path reads the piece again, and then reports and recovers from the failure.
@@ -215,6 +240,8 @@ final class NeedleStream implements NeedleContent {
 
     private void readBlocks(ByteBuffer blocks, long start) throws IOException {
         try {
+            // Handing a read to a disk thread and back costs as much as copying the blocks from the page cache.
+            if (data.readBlocksNow(blocks.slice(), start)) return;
             disk.call(() -> {
                 data.read(blocks, start);
                 return blocks;
