@@ -13,7 +13,11 @@ import java.util.List;
  */
 final class EntryPages {
     private static final int FIRST_PAGE_ENTRIES = 32;
-    private static final int MAX_PAGE_ENTRIES = 1024;
+
+    /** Decoded entries are ten times their stored size. A larger page would outlive the young generation. */
+    private static final int MAX_PAGE_ENTRIES = 256;
+
+    private static final int MAX_EXPIRED = 1024;
     private static final int PAGE_BYTES = 4 << 20;
 
     private EntryPages() {}
@@ -34,7 +38,7 @@ final class EntryPages {
             for (Entry entry : page) {
                 if (!entries.isExpired(entry)) {
                     if (!visitor.visit(entry)) return expired;
-                } else if (expired.size() < MAX_PAGE_ENTRIES) {
+                } else if (expired.size() < MAX_EXPIRED) {
                     expired.add(directory.child(entry.getName()));
                 }
             }

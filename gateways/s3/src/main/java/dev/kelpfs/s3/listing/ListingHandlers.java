@@ -1,11 +1,9 @@
 package dev.kelpfs.s3.listing;
 
-import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.acl.AclRequests;
 import dev.kelpfs.s3.listing.ListingPage.Item;
 import dev.kelpfs.s3.listing.ListingPage.Query;
-import dev.kelpfs.s3.object.ObjectAttributes;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.ContinuationToken;
@@ -83,7 +81,7 @@ public final class ListingHandlers {
         encoding.declare(xml);
         xml.text("IsTruncated", page.isTruncated());
         for (Item item : page.items()) {
-            if (item instanceof Item.Found(StoredObject object)) describe(xml, object, encoding, withOwners);
+            if (item instanceof Item.Found object) describe(xml, object, encoding, withOwners);
         }
         for (Item item : page.items()) {
             if (item instanceof Item.CommonPrefix(String prefix))
@@ -94,12 +92,12 @@ public final class ListingHandlers {
         return XmlResponses.of(xml);
     }
 
-    private void describe(XmlWriter xml, StoredObject object, KeyEncoding encoding, boolean withOwner) {
+    private void describe(XmlWriter xml, Item.Found object, KeyEncoding encoding, boolean withOwner) {
         xml.open("Contents")
-                .text("Key", encoding.write(object.key()))
+                .text("Key", encoding.write(object.name()))
                 .text("LastModified", XmlResponses.time(object.modified()))
                 .text("ETag", object.quotedEtag());
-        ObjectAttributes.checksum(object.entry().getExtendedMap())
+        object.checksum()
                 .ifPresent(sum ->
                         xml.text("ChecksumAlgorithm", sum.algorithm().name()).text("ChecksumType", sum.type()));
         xml.text("Size", object.bytes());

@@ -1,9 +1,12 @@
 package dev.kelpfs.s3.listing;
 
 import dev.kelpfs.filesystem.object.StoredObject;
+import dev.kelpfs.s3.body.ObjectChecksum;
+import dev.kelpfs.s3.object.ObjectAttributes;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.protocol.ObjectAddress;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +23,25 @@ record ListingPage(List<Item> items, boolean isTruncated) {
         /** Returns the key or common prefix. */
         String name();
 
-        record Found(StoredObject object) implements Item {
-            @Override
-            public String name() {
-                return object.key();
+        /** What a listing shows of an object. Keeping the whole entry of each would take megabytes per page. */
+        record Found(
+                String name,
+                Instant modified,
+                String quotedEtag,
+                Optional<ObjectChecksum> checksum,
+                long bytes,
+                String owner,
+                String storageClass)
+                implements Item {
+            static Found of(StoredObject object) {
+                return new Found(
+                        object.key(),
+                        object.modified(),
+                        object.quotedEtag(),
+                        ObjectAttributes.checksum(object.entry().getExtendedMap()),
+                        object.bytes(),
+                        object.owner(),
+                        object.storageClass());
             }
         }
 
@@ -80,7 +98,7 @@ record ListingPage(List<Item> items, boolean isTruncated) {
             if (!key.startsWith(query.groups.prefix())) return stop(false);
             if (items.size() == query.maxKeys) return stop(true);
             String common = query.groups.of(key);
-            if (common.isEmpty()) return items.add(new Item.Found(object));
+            if (common.isEmpty()) return items.add(Item.Found.of(object));
             from = KeyGroups.after(common);
             items.add(new Item.CommonPrefix(common));
             return false;
