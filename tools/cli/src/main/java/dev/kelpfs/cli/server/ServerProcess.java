@@ -7,6 +7,7 @@ import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.logging.Severity;
 import dev.kelpfs.core.KelpVersion;
+import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.filer.cluster.Cluster;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.flags.Flag;
@@ -60,6 +61,7 @@ final class ServerProcess implements AutoCloseable {
 
     private final Cluster cluster = new Cluster();
     private final DiskSupervisor disks;
+    private final PeriodicTask heapGrowth;
     /** The components in start order. */
     private final List<RunningComponent> components = new ArrayList<>();
 
@@ -92,6 +94,7 @@ final class ServerProcess implements AutoCloseable {
         this.whiteList = whiteList;
         this.reloader = new ConfigurationReloader(configuration, whiteList, context.ticker());
         this.disks = new DiskSupervisor(context, reloader);
+        this.heapGrowth = HeapGrowth.task(context.ticker());
         this.receivesHup = context.signals().install(reloader::run);
         this.runtimes = new FutureTask<>(() -> runtimes(context));
         Thread.ofPlatform().name("kelp-start").start(runtimes);
@@ -170,6 +173,8 @@ final class ServerProcess implements AutoCloseable {
      */
     private void start(List<Component> all) throws StartException {
         logBanner();
+        // Without the launcher, the heap belongs to whatever started this server.
+        if (System.getProperty("kelp.memory") != null) heapGrowth.start();
         for (Component component : all) {
             components.add(
                     component.disk().isPresent()
@@ -323,6 +328,7 @@ final class ServerProcess implements AutoCloseable {
     @Override
     public void close() {
         reloader.close();
+        heapGrowth.close();
         disks.stop();
         components.reversed().forEach(RunningComponent::stopCompanions);
         // A volume server keeps serving for a few seconds after leaving the cluster. Have the master step down first,
