@@ -5,11 +5,13 @@ import static java.util.Objects.requireNonNull;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.Signals;
+import dev.kelpfs.core.config.TextFileReader;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,10 +25,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Training run for the JVM's AOT cache, which the launcher creates once after each build. In server mode it starts
- * servers in empty directories (first an all-in-one server, then a three-master cluster), stores, reads and deletes
+ * servers in empty directories (one all-in-one server, three of them, and three separate masters), stores, reads and deletes
  * some files, and restarts the cluster. In tools mode it runs the short-lived commands. This is not a subcommand; only
  * the launcher calls it.
  *
@@ -37,6 +40,13 @@ public final class AotCacheTraining {
     private static final int MAX_PORT = 65_535;
     private static final int MAX_PORT_ATTEMPTS = 100;
     private static final int MASTERS = 3;
+
+    /** The ports of an all-in-one server: master, volume server, filer and S3. */
+    private static final int PORTS_PER_NODE = 4;
+
+    /** Each of these is replicated and synced, so there are fewer than for one server. */
+    private static final int REPLICATED_REQUESTS = 3_000;
+
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private AotCacheTraining() {}
@@ -78,36 +88,106 @@ public final class AotCacheTraining {
         }
     }
 
-    /** Runs an all-in-one server, then three masters with a volume server to load the coordination code. */
     private static void server(Path directory) throws Exception {
-        List<Integer> ports = freePorts(MASTERS + 3);
-        int volumePort = ports.get(MASTERS);
-        int filerPort = ports.get(MASTERS + 1);
-        int gatewayPort = ports.get(MASTERS + 2);
-        List<Integer> masters = ports.subList(0, MASTERS);
-        String single = directory.resolve("single").toString();
-        RunningServer allInOne = new RunningServer(List.of(
-                "server",
-                "-s3",
-                "-ip=localhost",
-                "-dir=" + single,
-                "-master.port=" + masters.getFirst(),
-                "-volume.port=" + volumePort,
-                "-filer.port=" + filerPort,
-                "-s3.port=" + gatewayPort,
-                // A real server may be starting at the same time, and would find the default port taken.
-                "-s3.port.iceberg=0",
-                "-volume.preStopSeconds=0"));
-        try {
-            new AotTrainingClient(masters.getFirst()).run();
-            AotTrainingClient.usePaths(filerPort);
-            AotTrainingLoad.useFiles(new AotTrainingClient(masters.getFirst()));
-            AotTrainingLoad.usePaths(filerPort);
-            new AotTrainingObjects(gatewayPort, InstantSource.system().instant()).run();
-        } finally {
-            allInOne.stop();
+        oneNode(directory.resolve("single"));
+        threeNodes(directory.resolve("replicated"));
+        separateServers(directory);
+        // Load the startup code that the training run otherwise stubs out. Installing real signal handlers is harmless
+        // at this point.
+
+        new ProcessSignals().install(() -> {});
+    }
+
+    /** The ports of an all-in-one server. */
+    private record Node(int master, int volume, int filer, int gateway) {
+        static Node on(List<Integer> ports) {
+            return new Node(ports.get(0), ports.get(1), ports.get(2), ports.get(3));
         }
-        String peers = masters.stream().map(port -> "localhost:" + port).collect(Collectors.joining(","));
+
+        RunningServer start(Path directory, List<String> flags) {
+            List<String> line = new ArrayList<>(List.of(
+                    "server",
+                    "-s3",
+                    "-ip=localhost",
+                    "-dir=" + directory,
+                    "-master.port=" + master,
+                    "-volume.port=" + volume,
+                    "-filer.port=" + filer,
+                    "-s3.port=" + gateway,
+                    // A real server may be starting at the same time, and would find the default port taken.
+                    "-s3.port.iceberg=0",
+                    "-volume.max=100",
+                    "-volume.preStopSeconds=0"));
+            line.addAll(flags);
+            return new RunningServer(line);
+        }
+
+        AotTrainingObjects awaitGateway() throws IOException, InterruptedException {
+            AotTrainingObjects objects =
+                    new AotTrainingObjects(gateway, InstantSource.system().instant());
+            objects.awaitReady();
+            return objects;
+        }
+    }
+
+    private static void oneNode(Path directory) throws Exception {
+        Optional<TrainingCertificate> tls = TrainingCertificate.generate(directory.resolveSibling("tls"));
+        List<Integer> ports = freePorts(PORTS_PER_NODE + 1);
+        Node node = Node.on(ports);
+        List<String> tlsFlags = tls.map(files -> List.of(
+                        "-s3.port.https=" + ports.getLast(),
+                        "-s3.cert.file=" + files.certificate(),
+                        "-s3.key.file=" + files.key()))
+                .orElse(List.of());
+        RunningServer server = node.start(directory, tlsFlags);
+        try {
+            new AotTrainingClient(node.master).run();
+            AotTrainingClient.usePaths(node.filer);
+            AotTrainingLoad.useFiles(new AotTrainingClient(node.master));
+            AotTrainingLoad.usePaths(node.filer);
+            AotTrainingObjects objects = node.awaitGateway();
+            objects.run(AotTrainingLoad.REQUESTS);
+            if (tls.isPresent()) objects.runTls(tls.get().sockets(), ports.getLast());
+        } finally {
+            server.stop();
+        }
+    }
+
+    /** Runs three all-in-one servers, for the code that replicates data and metadata. */
+    private static void threeNodes(Path directory) throws Exception {
+        List<Integer> ports = freePorts(MASTERS * PORTS_PER_NODE);
+        List<Node> nodes = IntStream.range(0, MASTERS)
+                .mapToObj(number -> Node.on(ports.subList(number * PORTS_PER_NODE, ports.size())))
+                .toList();
+        List<String> flags = List.of(
+                "-master.peers=" + peers(nodes.stream().map(Node::master).toList()),
+                "-master.defaultReplication=001",
+                "-filer.filerGroup=training");
+        List<RunningServer> servers = nodes.stream()
+                .map(node -> node.start(directory.resolve("n" + node.master), flags))
+                .toList();
+        try {
+            List<AotTrainingObjects> gateways = new ArrayList<>();
+            for (Node node : nodes) gateways.add(node.awaitGateway());
+            // Both the metadata leader and its followers serve requests.
+            for (AotTrainingObjects gateway : gateways) gateway.run(REPLICATED_REQUESTS / MASTERS);
+        } finally {
+            for (RunningServer server : servers) server.signals.stop();
+            for (RunningServer server : servers) server.stop();
+        }
+    }
+
+    private static String peers(List<Integer> masterPorts) {
+        return masterPorts.stream().map(port -> "localhost:" + port).collect(Collectors.joining(","));
+    }
+
+    /** Runs three masters and a volume server, for the code of elections and restarts. */
+    private static void separateServers(Path directory) throws Exception {
+        List<Integer> ports = freePorts(MASTERS + 1);
+        int volumePort = ports.getLast();
+        List<Integer> masters = ports.subList(0, MASTERS);
+
+        String peers = peers(masters);
         List<String> volume = List.of(
                 "volume",
                 "-ip=localhost",
@@ -123,10 +203,6 @@ public final class AotCacheTraining {
         runCluster(members, volume);
         // Restart on the same directories to load the code that reads logs and volumes.
         runCluster(members, volume);
-        // Load the startup code that the training run otherwise stubs out. Installing real signal handlers is harmless
-        // at this point.
-        new TextFiles();
-        new ProcessSignals().install(() -> {});
     }
 
     /**
@@ -155,7 +231,9 @@ public final class AotCacheTraining {
                 AotTrainingObjects.ACCESS_KEY,
                 "AWS_SECRET_ACCESS_KEY",
                 AotTrainingObjects.SECRET_KEY);
-        return Main.context(environment, file -> Optional.empty(), signals);
+        TextFileReader certificates =
+                file -> file.toString().endsWith(".pem") ? new TextFiles().read(file) : Optional.empty();
+        return Main.context(environment, certificates, signals);
     }
 
     /** Returns free HTTP ports whose gRPC ports are also free. */

@@ -2,9 +2,12 @@ package dev.kelpfs.cli;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.kelpfs.core.Polling;
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.token.S3Signer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
@@ -14,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
+import javax.net.SocketFactory;
 
 /**
  * Uses an S3 gateway as the SDKs do, for {@link AotCacheTraining}: with signed headers, checksums, {@code aws-chunked}
@@ -30,7 +34,10 @@ final class AotTrainingObjects {
     /** More than one chunk, and the minimum size of a part. */
     private static final int LARGE_BYTES = 5 << 20;
 
-    private static final int MEDIUM_REQUESTS = 600;
+    private static final Polling READY = new Polling(Ticker.system(), Duration.ofMinutes(2), Duration.ofMillis(100));
+    private static final int SMALL_REQUESTS_PER_MEDIUM = 20;
+    private static final int TLS_CONNECTIONS = 20;
+    private static final int REQUESTS_PER_TLS_CONNECTION = 50;
     private static final int LARGE_REQUESTS = 16;
     private static final int LISTINGS = 60;
     private static final int FRAME_BYTES = 64 << 10;
@@ -47,30 +54,55 @@ final class AotTrainingObjects {
         new SplittableRandom(1).nextBytes(content);
     }
 
-    void run() throws IOException, InterruptedException, ExecutionException {
-        try (TrainingConnection gateway = AotTrainingClient.connect(port)) {
-            send(gateway, "PUT", BUCKET, "");
-        }
+    /** Waits until the gateway can store an object, which in a new cluster takes elections and volume growth. */
+    void awaitReady() throws IOException, InterruptedException {
+        READY.retry(IOException.class::isInstance, () -> {
+            try (TrainingConnection gateway = new TrainingConnection(port)) {
+                send(gateway, "PUT", BUCKET, "");
+                if (put(gateway, path(0), 0, SMALL_BYTES)) return true;
+                throw new IOException("the gateway on port " + port + " does not store objects");
+            }
+        });
+    }
+
+    /**
+     * Sends every kind of request.
+     *
+     * @param smallRequests the number of small uploads, and of small downloads
+     */
+    void run(int smallRequests) throws IOException, InterruptedException, ExecutionException {
         int stored = AotTrainingLoad.repeat(
-                port, AotTrainingLoad.REQUESTS, (gateway, number) -> put(gateway, path(number), number, SMALL_BYTES));
+                port, smallRequests, (gateway, number) -> put(gateway, path(number), number, SMALL_BYTES));
         AotTrainingLoad.repeat(port, stored, (gateway, number) -> send(gateway, "GET", path(number), ""));
         AotTrainingLoad.repeat(
                 port, LISTINGS, (gateway, _) -> send(gateway, "GET", BUCKET + "?encoding-type=url&list-type=2", ""));
         AotTrainingLoad.repeat(
                 port,
-                MEDIUM_REQUESTS,
+                smallRequests / SMALL_REQUESTS_PER_MEDIUM,
                 (gateway, number) ->
                         put(gateway, path(number), number, MEDIUM_BYTES) && readAndDelete(gateway, path(number)));
         // One at a time, because the client's copies share the heap with the server.
-        try (TrainingConnection gateway = AotTrainingClient.connect(port)) {
-            for (int number = 0; number < LARGE_REQUESTS; number++) {
-                String path = BUCKET + "/large";
-                boolean isStored =
-                        number % 4 == 3 ? putInParts(gateway, path) : put(gateway, path, number, LARGE_BYTES);
-                if (!isStored || !readAndDelete(gateway, path))
-                    throw new IOException("large upload " + number + " failed");
+        try (TrainingConnection gateway = new TrainingConnection(port)) {
+            for (int number = 0; number < LARGE_REQUESTS; number++) useLargeObject(gateway, number);
+        }
+    }
+
+    /** Sends small and large requests to the gateway's TLS port. */
+    void runTls(SocketFactory sockets, int tlsPort) throws IOException {
+        for (int connection = 0; connection < TLS_CONNECTIONS; connection++) {
+            try (TrainingConnection gateway = new TrainingConnection(sockets, tlsPort)) {
+                useLargeObject(gateway, connection);
+                for (int number = 0; number < REQUESTS_PER_TLS_CONNECTION; number++) {
+                    if (put(gateway, path(number), number, SMALL_BYTES)) send(gateway, "GET", path(number), "");
+                }
             }
         }
+    }
+
+    private void useLargeObject(TrainingConnection gateway, int number) throws IOException {
+        String path = BUCKET + "/large";
+        boolean isStored = number % 4 == 3 ? putInParts(gateway, path) : put(gateway, path, number, LARGE_BYTES);
+        if (!isStored || !readAndDelete(gateway, path)) throw new IOException("large upload " + number + " failed");
     }
 
     private static String path(int number) {

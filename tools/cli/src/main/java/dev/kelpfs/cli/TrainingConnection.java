@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import javax.net.SocketFactory;
 
 /** A keep-alive connection for {@link AotCacheTraining}. Supports fixed-length and chunked responses. */
 final class TrainingConnection implements AutoCloseable {
@@ -16,7 +17,11 @@ final class TrainingConnection implements AutoCloseable {
     private String status = "";
 
     TrainingConnection(int port) throws IOException {
-        socket = new Socket(HOST, port);
+        this(SocketFactory.getDefault(), port);
+    }
+
+    TrainingConnection(SocketFactory sockets, int port) throws IOException {
+        socket = sockets.createSocket(HOST, port);
         socket.setTcpNoDelay(true);
         in = new BufferedInputStream(socket.getInputStream());
     }
@@ -37,7 +42,7 @@ final class TrainingConnection implements AutoCloseable {
                 length = Integer.parseInt(header.substring(15).strip());
             if (header.startsWith("transfer-encoding:")) chunked = true;
         }
-        return chunked ? chunks() : new String(in.readNBytes(length), StandardCharsets.UTF_8);
+        return chunked ? chunks() : new String(in.readNBytes(length), StandardCharsets.ISO_8859_1);
     }
 
     /** Like {@link #call}, but returns whether the response status was 2xx. */
