@@ -32,11 +32,7 @@ public record SettingSource(
 
     static SettingSource defaults(List<Flag> flags) {
         return new SettingSource(
-                FlagValues.defaults(FlagTable.bare(flags)),
-                "",
-                Configuration.of(Map.of()),
-                Map.of(),
-                _ -> Optional.empty());
+                FlagValues.defaults(FlagTable.bare(flags)), "", Configuration.empty(), Map.of(), _ -> Optional.empty());
     }
 
     /** Returns a flag's full name with its hyphen, for messages. */

@@ -72,12 +72,13 @@ public record StoreSettings(String type, String section, Configuration configura
      * @param certificate the key for the client certificate; must be set together with {@code privateKey} or not at all
      */
     public SSLContext tls(String authority, String certificate, String privateKey) throws ConfigurationException {
-        Map<String, String> variables = new HashMap<>(Map.of(Configuration.variable("https.client.enabled"), "true"));
-        variables.put(Configuration.variable("https.client.ca"), text(authority, ""));
-        variables.put(Configuration.variable("https.client.cert"), text(certificate, ""));
-        variables.put(Configuration.variable("https.client.key"), text(privateKey, ""));
+        Configuration client = Configuration.empty()
+                .with("https.client.enabled", "true", "the store")
+                .with("https.client.ca", text(authority, ""), key(authority))
+                .with("https.client.cert", text(certificate, ""), key(certificate))
+                .with("https.client.key", text(privateKey, ""), key(privateKey));
         try {
-            return new TlsSettings(Configuration.of(variables), files)
+            return new TlsSettings(client, files)
                     .outgoingHttp()
                     .tls()
                     .orElseThrow()

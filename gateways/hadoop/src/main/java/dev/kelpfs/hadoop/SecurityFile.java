@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -38,7 +37,7 @@ final class SecurityFile {
         try {
             Configuration settings = new ConfigurationLoader(
                             directories, FILES, System.getenv(), new KnownKeys(List.of(TlsSettings.KEYS)))
-                    .loadStrict(List.of("security"), Configuration.of(Map.of()));
+                    .loadStrict(List.of("security"), Configuration.empty());
             return new TlsSettings(settings, FILES).client();
         } catch (ConfigurationException e) {
             throw new IOException(e.getMessage(), e);

@@ -28,9 +28,7 @@ import dev.kelpfs.serving.TrustedProxies;
 import java.net.URI;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** An S3 gateway's settings. Immutable. Source: docs/protocol/command-line.md, weed s3. */
@@ -235,15 +233,15 @@ public final class S3Config extends ServerConfig<S3Config> {
                     "and " + source.name("port") + " are both " + port
                             + "; omit the former to use TLS on a single port");
         }
-        Map<String, String> files = new HashMap<>();
-        files.put(Configuration.variable("https.s3.cert"), source.text("cert.file"));
-        files.put(Configuration.variable("https.s3.key"), source.text("key.file"));
+        Configuration files = Configuration.empty()
+                .with("https.s3.cert", source.text("cert.file"), source.name("cert.file"))
+                .with("https.s3.key", source.text("key.file"), source.name("key.file"));
         if (source.isOn("tlsVerifyClientCert")) {
             if (source.text("cacert.file").isEmpty())
                 throw source.invalid("tlsVerifyClientCert", "requires " + source.name("cacert.file"));
-            files.put(Configuration.variable("https.s3.ca"), source.text("cacert.file"));
+            files = files.with("https.s3.ca", source.text("cacert.file"), source.name("cacert.file"));
         }
-        return Optional.of(new Https(new TlsSettings(Configuration.of(files), source.files()), port));
+        return Optional.of(new Https(new TlsSettings(files, source.files()), port));
     }
 
     /** Returns a URL's host in the form used in request signatures, without the scheme's default port. */

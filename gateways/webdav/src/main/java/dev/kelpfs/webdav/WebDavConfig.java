@@ -18,7 +18,6 @@ import dev.kelpfs.serving.ServerConfig;
 import dev.kelpfs.serving.ServerSettings;
 import dev.kelpfs.serving.TrustedProxies;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** A WebDAV server's settings. Immutable. Source: docs/protocol/command-line.md, weed webdav. */
@@ -84,10 +83,10 @@ public final class WebDavConfig extends ServerConfig<WebDavConfig> {
 
     private static Optional<TlsSettings> https(SettingSource source) throws ConfigurationException {
         if (source.text("key.file").isEmpty() && source.text("cert.file").isEmpty()) return Optional.empty();
-        Map<String, String> files = Map.of(
-                Configuration.variable("https.webdav.cert"), source.text("cert.file"),
-                Configuration.variable("https.webdav.key"), source.text("key.file"));
-        return Optional.of(new TlsSettings(Configuration.of(files), source.files()));
+        Configuration files = Configuration.empty()
+                .with("https.webdav.cert", source.text("cert.file"), source.name("cert.file"))
+                .with("https.webdav.key", source.text("key.file"), source.name("key.file"));
+        return Optional.of(new TlsSettings(files, source.files()));
     }
 
     private static Storage storage(SettingSource source) {

@@ -9,7 +9,6 @@ import dev.kelpfs.shell.command.WorkingDirectory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -36,7 +35,7 @@ public final class Shell {
      * @param channels closed by the caller after the shell exits
      */
     public Shell(Admin.Options options, ShellContext context, RpcChannels channels) {
-        this(options, context, channels, "", () -> Configuration.of(Map.of()));
+        this(options, context, channels, "", () -> Configuration.empty());
     }
 
     /**

@@ -54,6 +54,23 @@ public final class Configuration {
         return new Configuration(Map.of(), environment, List.of(), Map.of());
     }
 
+    /** Creates a configuration without settings. */
+    public static Configuration empty() {
+        return of(Map.of());
+    }
+
+    /**
+     * Returns this configuration with one more setting, or unchanged if the value is empty.
+     *
+     * @param origin what set the value, such as a flag; error messages name it
+     */
+    public Configuration with(String key, String value, String origin) {
+        if (value.isEmpty()) return this;
+        Map<String, Setting> extended = new TreeMap<>(byKey);
+        extended.put(key.toLowerCase(Locale.ROOT), new Setting(List.of(value), origin));
+        return new Configuration(extended, environment, warnings, files);
+    }
+
     /** Returns this configuration with another one's settings for the keys that are unset or empty here. */
     public Configuration withDefaults(Configuration defaults) {
         Map<String, Setting> merged = new TreeMap<>(byKey);

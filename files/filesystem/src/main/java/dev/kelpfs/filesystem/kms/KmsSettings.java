@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -185,23 +184,23 @@ public record KmsSettings(
     private static Connections connections(
             Configuration configuration, String section, URI address, TextFileReader files)
             throws ConfigurationException {
-        Map<String, String> settings = new HashMap<>();
+        Configuration settings = Configuration.empty();
         Map<String, String> names = Map.of(
                 "ca", "ca_cert", "cert", "client_cert", "key", "client_key", "insecure_skip_verify", "tls_skip_verify");
         for (Map.Entry<String, String> each : names.entrySet()) {
-            String value = configuration.text(section + each.getValue(), "");
-            if (!value.isEmpty()) settings.put(Configuration.variable("https.client." + each.getKey()), value);
+            String key = section + each.getValue();
+            settings = settings.with("https.client." + each.getKey(), configuration.text(key, ""), key);
         }
         boolean isSecure = address.getScheme().equals("https");
-        if (!isSecure && !settings.isEmpty()) {
+        if (!isSecure && !settings.keysInFiles().isEmpty()) {
             throw new ConfigurationException(
                     section + "address starts with http://, but TLS settings are present; use https://");
         }
-        settings.put(Configuration.variable("https.client.enabled"), Boolean.toString(isSecure));
+        settings = settings.with("https.client.enabled", Boolean.toString(isSecure), section + "address");
         for (String key : List.of("tls.min_version", "tls.max_version", "tls.cipher_suites")) {
-            configuration.text(key).ifPresent(value -> settings.put(Configuration.variable(key), value));
+            settings = settings.with(key, configuration.text(key, ""), configuration.origin(key));
         }
-        TlsSettings tls = new TlsSettings(Configuration.of(settings), files);
+        TlsSettings tls = new TlsSettings(settings, files);
         return new Connections(tls.outgoingHttp(), tls);
     }
 

@@ -4,9 +4,7 @@ import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.TextFileReader;
 import dev.kelpfs.core.tls.TlsSettings;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
@@ -51,20 +49,18 @@ record BrokerSettings(String section, Configuration configuration, TextFileReade
      * @throws ConfigurationException if a file is unusable, or is set while TLS is disabled
      */
     Optional<SSLContext> tls() throws ConfigurationException {
-        Map<String, String> variables = new HashMap<>();
-        Map.of("tls_ca_cert", "ca", "tls_client_cert", "cert", "tls_client_key", "key")
-                .forEach((name, clientKey) -> {
-                    if (!text(name, "").isEmpty())
-                        variables.put(Configuration.variable("https.client." + clientKey), text(name, ""));
-                });
+        Configuration client = Configuration.empty()
+                .with("https.client.ca", text("tls_ca_cert", ""), key("tls_ca_cert"))
+                .with("https.client.cert", text("tls_client_cert", ""), key("tls_client_cert"))
+                .with("https.client.key", text("tls_client_key", ""), key("tls_client_key"));
         if (!configuration.flag(key("tls_enabled"), false)) {
-            if (variables.isEmpty()) return Optional.empty();
+            if (client.keysInFiles().isEmpty()) return Optional.empty();
             throw new ConfigurationException(
                     section + " has certificates configured, but " + key("tls_enabled") + " is not true");
         }
-        variables.put(Configuration.variable("https.client.enabled"), "true");
+        client = client.with("https.client.enabled", "true", key("tls_enabled"));
         try {
-            return Optional.of(new TlsSettings(Configuration.of(variables), files)
+            return Optional.of(new TlsSettings(client, files)
                     .outgoingHttp()
                     .tls()
                     .orElseThrow()

@@ -124,7 +124,7 @@ public final class LocalKeys {
     private Configuration load(TextFileReader files) throws ConfigurationException {
         return new ConfigurationLoader(
                         new ConfigurationDirectory(List.of(directory)), files, Map.of(), ConfigurationKeys.ALL)
-                .loadStrict(List.of("security"), Configuration.of(Map.of()));
+                .loadStrict(List.of("security"), Configuration.empty());
     }
 
     /** Lets tools use the keys for an HTTP port of this machine. */

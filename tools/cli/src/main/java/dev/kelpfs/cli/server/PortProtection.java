@@ -13,7 +13,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
@@ -123,7 +122,7 @@ final class PortProtection implements AutoCloseable {
     Configuration addKeys(Configuration configured) {
         return LocalKeys.hasAnyKey(configured)
                 ? configured
-                : configured.withDefaults(keys.orElse(Configuration.of(Map.of())));
+                : configured.withDefaults(keys.orElse(Configuration.empty()));
     }
 
     /** Lets local tools find the generated keys for these ports, even while the ports are still open. */

@@ -192,6 +192,16 @@ class SettingsTest {
     }
 
     @Test
+    void missingCertificateIsBlamedOnItsFlag() throws StartException {
+        S3Config s3 = server("-s3", "-s3.cert.file=absent.crt", "-s3.key.file=absent.key")
+                .s3()
+                .orElseThrow();
+
+        assertThatThrownBy(() -> s3.get(S3Config.HTTPS).orElseThrow().settings().server("s3"))
+                .hasMessageContaining("absent.crt (set by -s3.cert.file) does not exist");
+    }
+
+    @Test
     void masterFlagDefaultsMatchConfigDefaults() throws StartException {
         assertThat(master().server())
                 .isEqualTo(MasterConfig.defaults("10.0.0.7", Path.of("/tmp")).server());
