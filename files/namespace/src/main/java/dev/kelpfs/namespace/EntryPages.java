@@ -31,10 +31,14 @@ final class EntryPages {
             throws IOException {
         List<EntryPath> expired = new ArrayList<>();
         NameRange rest = range;
-        int first = range.expected() == 0 ? FIRST_PAGE_ENTRIES : Math.min(range.expected(), MAX_PAGE_ENTRIES);
-        for (int limit = first; ; limit = Math.min(2 * limit, MAX_PAGE_ENTRIES)) {
+        int expected = range.expected();
+        for (int limit = 0; ; ) {
+            limit = Math.min(expected > 0 ? expected : Math.max(FIRST_PAGE_ENTRIES, 2 * limit), MAX_PAGE_ENTRIES);
+
             List<Entry> page = entries.page(directory, rest, limit, PAGE_BYTES);
             if (page.isEmpty()) return expired;
+            expected = Math.max(0, expected - page.size());
+
             for (Entry entry : page) {
                 if (!entries.isExpired(entry)) {
                     if (!visitor.visit(entry)) return expired;
