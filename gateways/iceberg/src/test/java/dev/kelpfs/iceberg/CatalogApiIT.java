@@ -388,7 +388,7 @@ class CatalogApiIT extends CatalogTestBase {
         String location = catalog.loadNamespaceMetadata(Namespace.of("sales")).get("location");
 
         assertThat(create("orders").location()).startsWith(location + "/orders-");
-        catalog.setProperties(Namespace.of("sales"), Map.of("location", "s3://lake/elsewhere"));
+        catalog.setProperties(Namespace.of("sales"), new HashMap<>(Map.of("location", "s3://lake/elsewhere")));
         assertThat(catalog.loadNamespaceMetadata(Namespace.of("sales")))
                 .containsEntry("location", "s3://lake/elsewhere");
     }

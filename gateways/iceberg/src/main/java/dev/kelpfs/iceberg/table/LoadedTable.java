@@ -1,13 +1,18 @@
 package dev.kelpfs.iceberg.table;
 
+import com.fasterxml.jackson.core.JsonEncoding;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import dev.kelpfs.entry.TableAttributes;
 import dev.kelpfs.tables.TableEntry;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
+import org.apache.iceberg.util.JsonUtil;
 
 /**
  * One version of a table. Immutable.
@@ -38,8 +43,14 @@ public record LoadedTable(TableEntry entry, TableMetadata metadata, byte[] json)
         return Objects.requireNonNullElse(metadata.uuid(), "none");
     }
 
-    /** Serializes metadata. */
+    /** Serializes metadata, without the detour through a string that a long history would make costly. */
     public static byte[] toJson(TableMetadata metadata) {
-        return TableMetadataParser.toJson(metadata).getBytes(StandardCharsets.UTF_8);
+        ByteArrayBuilder json = new ByteArrayBuilder();
+        try (JsonGenerator generator = JsonUtil.factory().createGenerator(json, JsonEncoding.UTF8)) {
+            TableMetadataParser.toJson(metadata, generator);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return json.toByteArray();
     }
 }
