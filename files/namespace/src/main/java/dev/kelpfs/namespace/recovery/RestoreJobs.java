@@ -20,6 +20,8 @@ import dev.kelpfs.wire.kelp.RestoreStep;
 import dev.kelpfs.wire.kelp.RestoreStep.Action;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.lang.ref.Reference;
+import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -174,28 +176,51 @@ public final class RestoreJobs {
     private void run(RestoreJob stored, RestoreLease lease) throws NamespaceException, IOException {
         RestoreScope scope = RestoreScope.of(stored, lease, metadata.policy());
         RestoreJob job = stored;
-        if (job.getPhase() == Phase.CHECKING) job = advance(job, checked(job, scope));
-        if (job.getPhase() == Phase.REMOVING) job = runPhase(job, scope, PathPage.CHILDREN_FIRST, Phase.RESTORING);
-        if (job.getPhase() == Phase.RESTORING) runPhase(job, scope, PathPage.PARENTS_FIRST, Phase.DONE);
+        // Planning takes half of a restore, so the check's first page is used again unless memory is short.
+        Reference<RestorePlan> checkedPage = new SoftReference<>(null);
+        if (job.getPhase() == Phase.CHECKING) {
+            checkedPage = new SoftReference<>(
+                    new RestorePlan(metadata, data, scope, PathPage.PARENTS_FIRST, Optional.empty()));
+            job = advance(job, checked(job, scope, checkedPage));
+        }
+        if (job.getPhase() == Phase.REMOVING) {
+            checkedPage.clear();
+            job = runPhase(job, scope, PathPage.CHILDREN_FIRST, checkedPage, Phase.RESTORING);
+        }
+        if (job.getPhase() == Phase.RESTORING) runPhase(job, scope, PathPage.PARENTS_FIRST, checkedPage, Phase.DONE);
     }
 
-    private RestoreJob.Builder checked(RestoreJob job, RestoreScope scope) throws NamespaceException, IOException {
+    private RestorePlan page(
+            RestoreScope scope, Comparator<EntryPath> order, Optional<EntryPath> cursor, Reference<RestorePlan> first)
+            throws NamespaceException, IOException {
+        RestorePlan known = cursor.isEmpty() ? first.get() : null;
+        return known != null ? known : new RestorePlan(metadata, data, scope, order, cursor);
+    }
+
+    private RestoreJob.Builder checked(RestoreJob job, RestoreScope scope, Reference<RestorePlan> first)
+            throws NamespaceException, IOException {
         RestoreJob.Builder checked =
                 job.toBuilder().setPhase(scope.request().getRemoveNewer() ? Phase.REMOVING : Phase.RESTORING);
-        long[] lost = new long[1];
-        RestoreStep[] latest = {RestoreStep.getDefaultInstance()};
-        plan(scope, step -> {
-            checked.setPlanned(checked.getPlanned() + 1);
-            if (step.getAction() != Action.LOST) return;
-            lost[0]++;
-            if (step.getChangedNanos() >= latest[0].getChangedNanos()) latest[0] = step;
-        });
-        if (lost[0] == 0 || scope.request().getSkipLost()) return checked;
-        String problem =
-                "the data of " + lost[0] + " files is gone, such as " + latest[0].getPath() + "; nothing was changed";
-        if (latest[0].getChangedNanos() != 0)
-            problem += ". The earliest time that works is "
-                    + RecoveryStore.text(earliest(scope, latest[0].getChangedNanos()));
+        long lost = 0;
+        EntryPath latestPath = scope.root();
+        long latestNanos = 0;
+        Optional<EntryPath> cursor = Optional.empty();
+        do {
+            RestorePlan plan = page(scope, PathPage.PARENTS_FIRST, cursor, first);
+            checked.setPlanned(checked.getPlanned() + plan.steps.size());
+            for (RestorePlan.Step step : plan.steps) {
+                if (step.action() != Action.LOST) continue;
+                lost++;
+                if (step.past().changedNanos() < latestNanos) continue;
+                latestPath = step.path();
+                latestNanos = step.past().changedNanos();
+            }
+            cursor = plan.next;
+        } while (cursor.isPresent());
+        if (lost == 0 || scope.request().getSkipLost()) return checked;
+        String problem = "the data of " + lost + " files is gone, such as " + latestPath + "; nothing was changed";
+        if (latestNanos != 0)
+            problem += ". The earliest time that works is " + RecoveryStore.text(earliest(scope, latestNanos));
         return failed(job, problem);
     }
 
@@ -223,13 +248,18 @@ public final class RestoreJobs {
         return scope.startedNanos();
     }
 
-    private RestoreJob runPhase(RestoreJob stored, RestoreScope scope, Comparator<EntryPath> order, Phase next)
+    private RestoreJob runPhase(
+            RestoreJob stored,
+            RestoreScope scope,
+            Comparator<EntryPath> order,
+            Reference<RestorePlan> first,
+            Phase next)
             throws NamespaceException, IOException {
         RestoreJob job = stored;
         Optional<EntryPath> cursor =
                 Optional.of(job.getCursor()).filter(text -> !text.isEmpty()).map(EntryPath::parseStored);
         do {
-            RestorePlan plan = new RestorePlan(metadata, data, scope, order, cursor);
+            RestorePlan plan = page(scope, order, cursor, first);
             for (int from = 0; from < plan.steps.size(); ) {
                 int to = from;
                 for (int bytes = 0; to < plan.steps.size() && to - from < BATCH_ENTRIES && bytes < BATCH_BYTES; to++)
