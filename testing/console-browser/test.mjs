@@ -248,7 +248,7 @@ try {
   });
   await step('an unprivileged user sees itself, but no buckets of other users', async () => {
     const menu = await users.otto.locator('header nav a').allInnerTexts();
-    assert.deepEqual(menu.map(text => text.trim()), ['Buckets', 'Tables', 'Access keys', 'Users']);
+    assert.deepEqual(menu.map(text => text.trim()), ['Buckets', 'Access keys', 'Users']);
     assert.equal(await users.otto.getByText('holidays').count(), 0);
     assert.equal((await users.otto.goto(`${origin}/servers`)).status(), 404);
     assert.notEqual((await users.otto.goto(`${origin}/objects?bucket=holidays`)).status(), 200);
