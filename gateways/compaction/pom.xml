@@ -63,6 +63,8 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <!-- Maven widens these from the test scope, and Kelp has them. -->
+              <excludeGroupIds>io.netty</excludeGroupIds>
               <stripVersion>true</stripVersion>
               <outputDirectory>${project.build.directory}/plugins</outputDirectory>
             </configuration>

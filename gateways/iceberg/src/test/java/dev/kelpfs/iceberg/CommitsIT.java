@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -138,6 +139,21 @@ class CommitsIT extends CatalogTestBase {
         s3.send("PUT", "lake?versioning", "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>")
                 .expect(403);
         s3.send("DELETE", target(upload(table, "uncommitted").location())).expect(204);
+    }
+
+    @Test
+    void metadataFilesAreProtectedUntilTheyLeaveTheLog() {
+        Table table = create("orders");
+        List<String> log = new ArrayList<>();
+        for (String max : List.of("5", "4", "1")) {
+            log.add(metadata(table).metadataFileLocation());
+            table.updateProperties()
+                    .set("write.metadata.previous-versions-max", max)
+                    .commit();
+        }
+
+        assertThat(log.stream().map(url -> s3.send("DELETE", target(url)).status()))
+                .containsExactly(204, 204, 403);
     }
 
     @Test

@@ -101,7 +101,7 @@ public final class TableFiles {
     }
 
     /** Returns whether the file exists and this table does not protect it any longer. */
-    private static boolean release(Changes changes, EntryPath path, Reference examined) throws IOException {
+    static boolean release(Changes changes, EntryPath path, Reference examined) throws IOException {
         Optional<Entry> file = changes.find(path).filter(EntryMode::isRegular);
         if (file.isEmpty() || isNewer(file.get(), examined)) return false;
         // The mark of another table stays, so that the filer rejects the deletion if that table still exists.

@@ -46,6 +46,7 @@ public final class TablePointers {
      * @param locations the keys of all directories that hold its files
      * @param chosen those of the locations that are new and that the client has chosen
      * @param added the keys of the files that it references from now on, which must exist
+     * @param released the key of a file that it no longer references; releasing it here saves a transaction
      * @param attribution where it comes from; the account and tags apply only to a new entry
      */
     public record Update(
@@ -56,7 +57,21 @@ public final class TablePointers {
             List<String> locations,
             List<String> chosen,
             List<String> added,
+            Optional<String> released,
             Attribution attribution) {
+        /** Creates an update that releases no file. */
+        public Update(
+                TableName name,
+                TableKind kind,
+                Optional<TableEntry> base,
+                String metadataLocation,
+                List<String> locations,
+                List<String> chosen,
+                List<String> added,
+                Attribution attribution) {
+            this(name, kind, base, metadataLocation, locations, chosen, added, Optional.empty(), attribution);
+        }
+
         /** Returns the mark for the files that this version adds. */
         public Reference reference() {
             return attribution.referenceAfter(base);
@@ -132,6 +147,8 @@ public final class TablePointers {
             for (Update update : updates) {
                 committed.add(apply(changes, update));
                 if (isSmall) files.protect(changes, update.added, update.reference(), true);
+                if (update.released.isPresent())
+                    TableFiles.release(changes, directories.path(bucket, update.released.get()), update.reference());
             }
             return committed;
         });

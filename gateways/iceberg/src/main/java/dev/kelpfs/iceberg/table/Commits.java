@@ -127,6 +127,8 @@ record Commits(TableCatalog catalog, MetadataFiles files, ProtectedFiles protect
                         placement.all(),
                         placement.chosen(),
                         added,
+                        draft.base.flatMap(base -> ProtectedFiles.leftLog(bucket, placement, base, next).stream()
+                                .findFirst()),
                         attribution),
                 json);
     }

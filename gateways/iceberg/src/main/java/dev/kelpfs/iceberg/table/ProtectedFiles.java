@@ -88,6 +88,13 @@ record ProtectedFiles(TableCatalog catalog, MetadataFiles files) {
         return table.propertyAsBoolean(TableProperties.GC_ENABLED, TableProperties.GC_ENABLED_DEFAULT);
     }
 
+    /** Returns the keys of the files that drop out of the metadata log. Once the log is full, every commit has one. */
+    static List<String> leftLog(String bucket, Placement placement, TableMetadata base, TableMetadata next) {
+        Set<String> log = References.metadataFiles(base);
+        log.removeAll(References.metadataFiles(next));
+        return keys(bucket, placement, log);
+    }
+
     /**
      * Releases the files that a commit has made unreferenced.
      *
@@ -96,15 +103,15 @@ record ProtectedFiles(TableCatalog catalog, MetadataFiles files) {
     void release(TableMetadata base, LoadedTable next, boolean deletes) throws IOException {
         String bucket = next.entry().id().bucket();
         TableFiles stored = catalog.files(bucket);
-        Set<String> log = References.metadataFiles(base);
-        log.removeAll(References.metadataFiles(next.metadata()));
+        Placement placement = next.placement();
+        List<String> log = leftLog(bucket, placement, base, next.metadata());
         boolean deletesLog = next.metadata()
                 .propertyAsBoolean(
                         TableProperties.METADATA_DELETE_AFTER_COMMIT_ENABLED,
                         TableProperties.METADATA_DELETE_AFTER_COMMIT_ENABLED_DEFAULT);
-        Placement placement = next.placement();
-        if (deletesLog) stored.delete(keys(bucket, placement, log), next.reference());
-        else stored.release(keys(bucket, placement, log), next.reference());
+        if (deletesLog) stored.delete(log, next.reference());
+        // The commit itself has released the first.
+        else stored.release(log.stream().skip(1).toList(), next.reference());
 
         Set<String> statistics = References.statistics(base);
         statistics.removeAll(References.statistics(next.metadata()));
