@@ -35,6 +35,8 @@ final class RocksDbFiles implements AutoCloseable {
     /** Size of the memtable filter as a fraction of a write buffer. */
     private static final double MEMORY_FILTER_SHARE = 0.02;
 
+    private static final int ARENA_BLOCKS_PER_BUFFER = 64;
+
     final Path directory;
     final RocksDB db;
     final ColumnFamilyHandle values;
@@ -58,7 +60,12 @@ final class RocksDbFiles implements AutoCloseable {
         loadLibrary(directory);
         Cache cache = new LRUCache(MemoryBudget.STORE_CACHE.bytes());
         BloomFilter filter = new BloomFilter(FILTER_BITS_PER_KEY);
+        long writeBufferBytes = MemoryBudget.STORE_WRITE_BUFFERS.bytes();
         ColumnFamilyOptions family = new ColumnFamilyOptions()
+                // Even an empty memtable has a filter and an arena block. At their default sizes, those of all families
+                // exceed a small budget, and every write causes a flush.
+                .setWriteBufferSize(writeBufferBytes)
+                .setArenaBlockSize(writeBufferBytes / ARENA_BLOCKS_PER_BUFFER)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setLevelCompactionDynamicLevelBytes(true)
                 // Add a memtable bloom filter, because every create starts with a lookup that misses.
@@ -72,7 +79,7 @@ final class RocksDbFiles implements AutoCloseable {
         DBOptions options = new DBOptions()
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
-                .setDbWriteBufferSize(MemoryBudget.STORE_WRITE_BUFFERS.bytes())
+                .setDbWriteBufferSize(writeBufferBytes)
                 .setMaxTotalWalSize(MAX_WAL_BYTES)
                 .setMaxOpenFiles(MAX_OPEN_FILES)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)

@@ -9,6 +9,7 @@ import dev.kelpfs.testkit.TestDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -53,6 +54,27 @@ class RocksDbStoreTest extends EntryStoreContract {
             assertThat(second.find(path("/c/f")))
                     .as("a new directory gets a new id")
                     .isEmpty();
+        }
+    }
+
+    /** Regression test: empty memtables alone exceeded the budget, so that every write started a new log. */
+    @Test
+    void smallWritesAreNotFlushedAtTheMinimumMemory(TestDirectory other) throws IOException {
+        Path directory = other.resolve("names");
+        System.setProperty("kelp.memory.store", "16");
+        try (RocksDbStore small = RocksDbStore.open(directory)) {
+            for (int number = 1; number <= 100; number++) {
+                List<StoreChange> changes = new ArrayList<>();
+                changes.add(new StoreChange.Put(path("/d" + number + "/f"), entry("f", 1)));
+                for (Journal journal : Journal.values())
+                    changes.add(new StoreChange.Append(journal, number, ByteString.copyFromUtf8("e")));
+                small.apply(changes);
+            }
+            try (Stream<Path> files = Files.list(directory)) {
+                assertThat(files).noneMatch(file -> file.toString().endsWith(".sst"));
+            }
+        } finally {
+            System.clearProperty("kelp.memory.store");
         }
     }
 
