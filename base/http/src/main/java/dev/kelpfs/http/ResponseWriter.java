@@ -4,7 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.epoll.EpollSocketChannelConfig;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.ReferenceCounted;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +27,11 @@ final class ResponseWriter {
     private static final long CHUNKS = -2;
     private static final byte[] LAST_CHUNK = "0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
+    /** How much unsent data the kernel may hold for a connection while memory is short. */
+    private static final long MAX_UNSENT_BYTES = 32 << 10;
+
     private final Connection connection;
+    private boolean limitsUnsentBytes;
 
     ResponseWriter(Connection connection) {
         this.connection = connection;
@@ -81,6 +87,8 @@ final class ResponseWriter {
             return;
         }
         exchange.setStream(stream);
+        limitUnsentBytes(connection.serverContext().runtime().responseWindows().isExceeded());
+
         Response response = stream.response();
         connection.serverContext().options().observer().responding(exchange.request(), response);
         boolean hasKnownLength = stream.body().length() >= 0;
@@ -90,6 +98,22 @@ final class ResponseWriter {
         stream.sentHead(chunked, keepAlive);
         writeHead(
                 exchange, response, keepAlive, hasKnownLength ? stream.body().length() : chunked ? CHUNKS : NO_LENGTH);
+    }
+
+    /**
+     * The kernel would buffer megabytes for each slow client. That counts against the cgroup's limit, and once the
+     * machine's TCP memory is exhausted, all other connections lose packets.
+     */
+    private void limitUnsentBytes(boolean isLimited) {
+        if (isLimited == limitsUnsentBytes) return;
+        limitsUnsentBytes = isLimited;
+        if (!(connection.context().channel().config() instanceof EpollSocketChannelConfig socket)) return;
+        try {
+            // Zero restores the system's default.
+            socket.setTcpNotSentLowAt(isLimited ? MAX_UNSENT_BYTES : 0);
+        } catch (ChannelException unsupported) {
+            // Some sandboxes lack this option. The response does not depend on it.
+        }
     }
 
     /**
