@@ -2,18 +2,23 @@ package dev.kelpfs.http.multipart;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /** The delimiter that ends a part (CRLF, two dashes and the boundary), with a fast search for it. */
 final class Delimiter {
-    private static final long EVERY_BYTE = 0x0101010101010101L;
-    private static final long EVERY_HIGH_BIT = 0x8080808080808080L;
-    private static final long EIGHT_CARRIAGE_RETURNS = EVERY_BYTE * '\r';
+    private static final int BYTE_VALUES = 256;
     private static final int LINE_END = 2;
 
     private final byte[] bytes;
 
+    /** For each byte value, how far the search may advance if it finds that value where the delimiter would end. */
+    private final byte[] skips = new byte[BYTE_VALUES];
+
     Delimiter(Boundary boundary) {
         bytes = ("\r\n--" + boundary.text()).getBytes(StandardCharsets.US_ASCII);
+        Arrays.fill(skips, (byte) Math.min(bytes.length, Byte.MAX_VALUE));
+        for (int i = 0; i < bytes.length - 1; i++)
+            skips[bytes[i] & 0xff] = (byte) Math.min(bytes.length - 1 - i, Byte.MAX_VALUE);
     }
 
     int length() {
@@ -33,13 +38,16 @@ final class Delimiter {
         return matches(window, at, limit, LINE_END);
     }
 
-    /** Returns the index of the first complete delimiter in {@code [from, limit)}, or -1. */
+    /**
+     * Returns the index of the first complete delimiter in {@code [from, limit)}, or -1. Horspool's algorithm reads about
+     * one byte per delimiter length.
+     */
     int find(ByteBuffer window, int from, int limit) {
-        int last = limit - bytes.length;
-        for (int at = carriageReturn(window, from, limit);
-                at >= 0 && at <= last;
-                at = carriageReturn(window, at + 1, limit)) {
-            if (matches(window, at, limit, 0)) return at;
+        int last = bytes.length - 1;
+        for (int end = from + last; end < limit; ) {
+            byte found = window.get(end);
+            if (found == bytes[last] && matches(window, end - last, limit, 0)) return end - last;
+            end += skips[found & 0xff];
         }
         return -1;
     }
@@ -50,7 +58,7 @@ final class Delimiter {
      */
     int possibleStart(ByteBuffer window, int from, int limit) {
         int earliest = Math.max(from, limit - bytes.length + 1);
-        for (int at = carriageReturn(window, earliest, limit); at >= 0; at = carriageReturn(window, at + 1, limit)) {
+        for (int at = earliest; at < limit; at++) {
             if (matches(window, at, limit, 0)) return at;
         }
         return limit;
@@ -63,21 +71,5 @@ final class Delimiter {
             if (window.get(at + i) != bytes[skipped + i]) return false;
         }
         return true;
-    }
-
-    /**
-     * Finds the next CR, scanning eight bytes at a time with the SWAR zero-byte test
-     * {@code (x - 0x01...) & ~x & 0x80...}.
-     */
-    private static int carriageReturn(ByteBuffer window, int from, int limit) {
-        int at = from;
-        for (int wide = limit - Long.BYTES; at <= wide; at += Long.BYTES) {
-            long x = window.getLong(at) ^ EIGHT_CARRIAGE_RETURNS;
-            if (((x - EVERY_BYTE) & ~x & EVERY_HIGH_BIT) != 0) break;
-        }
-        for (; at < limit; at++) {
-            if (window.get(at) == '\r') return at;
-        }
-        return -1;
     }
 }
