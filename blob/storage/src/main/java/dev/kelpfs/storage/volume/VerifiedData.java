@@ -124,11 +124,16 @@ public final class VerifiedData {
      * Reads whole blocks without blocking.
      *
      * @param blocks a direct buffer at position 0, which is filled to its limit
-     * @return false if the caller must use {@link #read}: the record is not verified, or the blocks are not in memory or
-     *     are corrupt
+     * @return false if the caller must use {@link #read}: the record is not verified, or the blocks are not in memory,
+     *     unreadable or corrupt
      */
-    public boolean readBlocksNow(ByteBuffer blocks, long start) throws IOException {
-        return verified && needle.readDataNow(blocks, start) && matches(blocks.flip(), start);
+    public boolean readBlocksNow(ByteBuffer blocks, long start) {
+        try {
+            return verified && needle.readDataNow(blocks, start) && matches(blocks.flip(), start);
+        } catch (IOException e) {
+            // The blocking read reports the failure, counts it against the device and drops the cached checksums.
+            return false;
+        }
     }
 
     private void readBlocks(ByteBuffer blocks, long start) throws IOException {

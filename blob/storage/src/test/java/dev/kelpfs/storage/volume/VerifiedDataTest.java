@@ -3,8 +3,11 @@ package dev.kelpfs.storage.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kelpfs.disk.DeviceErrorException;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.DiskFile;
+import dev.kelpfs.disk.faulty.Fault;
+import dev.kelpfs.disk.faulty.FaultyDisk;
 import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleDraft;
@@ -65,6 +68,27 @@ class VerifiedDataTest {
             assertThat(isCached(1)).isFalse();
             flip(DATA_AT + at);
         }
+    }
+
+    @Test
+    void deviceErrorIsLeftToTheBlockingRead() throws IOException {
+        boolean[] broken = {false};
+        volume = Volumes.create(new FaultyDisk(
+                Volumes.disk(),
+                call -> broken[0] ? new Fault.Fail(new DeviceErrorException(call.path(), "read"), 0) : Fault.NONE));
+        Volumes.put(volume, 1, 1, content);
+        read(1, 0, 1);
+        try (FindResult.Hit hit = (FindResult.Hit) volume.find(Volumes.key(1))) {
+            VerifiedData data = hit.needle().data(cache);
+            ByteBuffer block = ByteBuffer.allocateDirect(BLOCK);
+            assertThat(data.readBlocksNow(block.slice(), 0)).isTrue();
+            broken[0] = true;
+            for (int attempt = 0; attempt < 3; attempt++) {
+                assertThat(data.readBlocksNow(block.slice(), 0)).isFalse();
+                assertThatThrownBy(() -> data.read(block, 0)).isInstanceOf(DeviceErrorException.class);
+            }
+        }
+        assertThat(volume.isQuarantined()).isTrue();
     }
 
     @Test
