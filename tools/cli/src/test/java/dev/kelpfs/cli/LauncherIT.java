@@ -223,7 +223,8 @@ class LauncherIT {
         String dist = dist().toString();
         assertThat(run(Map.of("KELP_DIST", dist, "KELP_MEMORY", "384Mi"), "mini")
                         .output())
-                .contains("arg -Xmx176m", "arg -XX:MaxDirectMemorySize=56m", "arg -Dkelp.memory.store=16");
+                .contains("arg -Xmx176m", "arg -XX:MaxDirectMemorySize=56m", "arg -Dkelp.memory.store=16")
+                .containsPattern("arg -Dkelp.memory.young=2[02]");
         assertThat(run(Map.of("KELP_DIST", dist, "KELP_MEMORY", "384Mi"), "-memory", "484m", "mini")
                         .output())
                 .contains("arg -Xmx206m", "arg -XX:MaxDirectMemorySize=86m", "arg -Dkelp.memory.store=26");

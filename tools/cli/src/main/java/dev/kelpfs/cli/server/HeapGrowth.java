@@ -50,13 +50,21 @@ final class HeapGrowth {
                 () -> runtime.totalMemory() - runtime.freeMemory(),
                 runtime::gc,
                 ticker,
-                HEADROOM_BYTES_PER_CORE * runtime.availableProcessors());
+                headroomBytes(runtime.availableProcessors(), Long.getLong("kelp.memory.young", 0) << 20));
         return new PeriodicTask(
                 "heap growth check",
                 Thread.ofVirtual().name("kelp-heap").factory(),
                 ticker,
                 CHECK_INTERVAL,
                 policy::check);
+    }
+
+    /**
+     * Returns how much a heap may grow in any case. The usage includes the young generation, whose garbage needs no full
+     * collection, and which is large on a master and under a CPU quota.
+     */
+    static long headroomBytes(int cores, long youngBytes) {
+        return Math.max(HEADROOM_BYTES_PER_CORE * cores, 2 * youngBytes);
     }
 
     /** Runs a full collection if one is due. */

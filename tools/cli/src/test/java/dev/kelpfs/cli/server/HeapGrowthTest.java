@@ -62,6 +62,18 @@ class HeapGrowthTest {
     }
 
     @Test
+    void fullYoungGenerationIsNotCollected() {
+        long youngBytes = 400L << 20;
+        HeapGrowth policy =
+                new HeapGrowth(() -> heap.garbage, heap::collect, heap, HeapGrowth.headroomBytes(2, youngBytes));
+
+        heap.garbage = youngBytes;
+        policy.check();
+
+        assertThat(heap.collections).isZero();
+    }
+
+    @Test
     void largeHeapDoubles() {
         heap.live = 1000;
 
