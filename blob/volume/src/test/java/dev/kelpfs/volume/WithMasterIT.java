@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.rpc.RpcRuntime;
+import dev.kelpfs.rpc.RpcServer;
+import dev.kelpfs.rpc.RpcServerOptions;
+import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.net.PortPair;
 import dev.kelpfs.volume.heartbeat.FakeMaster;
 import dev.kelpfs.volume.location.ReadMode;
+import dev.kelpfs.wire.kelp.DeletionQuery;
+import dev.kelpfs.wire.kelp.DeletionStatus;
+import dev.kelpfs.wire.kelp.EncodingsGrpc;
 import dev.kelpfs.wire.master.Heartbeat;
 import dev.kelpfs.wire.master.OfDiskType;
 import dev.kelpfs.wire.master.VolumeShortInformationMessage;
@@ -18,14 +24,20 @@ import dev.kelpfs.wire.volume.PingRequest;
 import dev.kelpfs.wire.volume.VolumeDeleteRequest;
 import dev.kelpfs.wire.volume.VolumeMarkReadonlyRequest;
 import dev.kelpfs.wire.volume.VolumeMarkWritableRequest;
+import io.grpc.BindableService;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
@@ -229,6 +241,52 @@ class WithMasterIT {
                     .as("volumes are reported again")
                     .isEqualTo(1);
         }
+    }
+
+    /** Each query of a dead host takes seconds, and the volumes that are still to be checked cannot be read. */
+    @Test
+    void searchForMissedDeletionsSkipsAServerThatTheMasterHasDropped(TestDirectory directory) throws Exception {
+        List<Integer> volumes = List.of(1, 2, 3, 4);
+        try (RunningServer standalone = RunningServer.start(directory.path())) {
+            for (int volume : volumes) {
+                standalone.allocate(volume, "001", "");
+                standalone.put("/" + volume + ",01637037d6?type=replicate", HELLO);
+                standalone
+                        .admin()
+                        .volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder()
+                                .setVolumeId(volume)
+                                .setPersist(true)
+                                .setCanDelete(true)
+                                .build());
+            }
+        }
+        Set<Integer> searched = ConcurrentHashMap.newKeySet();
+        try (PortPair own = PortPair.reserve();
+                PortPair other = PortPair.reserve()) {
+            String self = "127.0.0.1:" + own.http();
+            master.setVolumeLocations(self, "127.0.0.1:" + other.http());
+            BindableService dead = new EncodingsGrpc.EncodingsImplBase() {
+                @Override
+                public void findDeletion(DeletionQuery query, StreamObserver<DeletionStatus> out) {
+                    if (query.getKey() == 0) searched.add(query.getVolumeId());
+                    master.setVolumeLocations(self);
+                    out.onError(Status.UNAVAILABLE.asRuntimeException());
+                }
+            };
+            RpcServerOptions options = RpcServerOptions.on(List.of(new InetSocketAddress("127.0.0.1", other.grpc())));
+            try (RpcServer _ = RpcServer.start(runtime, options, List.of(dead), () -> "id");
+                    RunningServer server = RunningServer.start(
+                            directory.path(),
+                            config -> config.with(VolumeServerConfig.MASTERS, List.of(master.address()))
+                                    .withListeners(Listeners.on("127.0.0.1", own.http())))) {
+                for (int volume : volumes)
+                    Await.until(
+                            "volume " + volume + " is served",
+                            TIMEOUT,
+                            () -> server.get("/" + volume + ",01637037d6").statusCode() == 200);
+            }
+        }
+        assertThat(searched).hasSizeLessThan(volumes.size());
     }
 
     @Test

@@ -207,9 +207,14 @@ public final class MissedDeletions implements AutoCloseable {
         });
         unlocated.removeIf(replica -> locations.containsKey(replica.id()));
         firstLookup.countDown();
-        for (Map.Entry<Volume, Set<ServerAddress>> candidate : candidates.entrySet()) {
-            Volume replica = candidate.getKey();
-            if (isSuspect(replica, candidate.getValue())) suspects.put(replica, candidate.getValue());
+        for (Volume replica : candidates.keySet()) {
+            // A dead server delays each query by seconds, so it is not queried once the masters have dropped it.
+            List<ReplicaLocation> listed =
+                    masters.lookupAll(List.of(replica.id())).get(replica.id());
+            if (Thread.currentThread().isInterrupted()) return;
+            if (listed == null) continue;
+            Set<ServerAddress> others = others(listed.stream().map(ReplicaLocation::address));
+            if (isSuspect(replica, others)) suspects.put(replica, others);
             else suspects.remove(replica);
         }
     }

@@ -184,10 +184,13 @@ public final class FakeMaster extends SeaweedGrpc.SeaweedImplBase implements Aut
 
     @Override
     public void lookupVolume(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> out) {
-        LookupVolumeResponse.VolumeIdLocation.Builder found =
-                LookupVolumeResponse.VolumeIdLocation.newBuilder().setVolumeOrFileId(request.getVolumeOrFileIds(0));
-        holders.forEach(url -> found.addLocations(Location.newBuilder().setUrl(url)));
-        out.onNext(LookupVolumeResponse.newBuilder().addVolumeIdLocations(found).build());
+        LookupVolumeResponse.Builder response = LookupVolumeResponse.newBuilder();
+        for (String volume : request.getVolumeOrFileIdsList()) {
+            LookupVolumeResponse.VolumeIdLocation.Builder found =
+                    response.addVolumeIdLocationsBuilder().setVolumeOrFileId(volume);
+            holders.forEach(url -> found.addLocations(Location.newBuilder().setUrl(url)));
+        }
+        out.onNext(response.build());
         out.onCompleted();
     }
 
