@@ -94,6 +94,8 @@ public final class VolumeEncoding {
                         .firstForeign(participants(plan))
                         .isEmpty();
         Set<ServerAddress> holders = plan.result().shards().keySet();
+        Set<ServerAddress> withCurrentJournal =
+                new HashSet<>(old == null ? Set.of() : old.shards().keySet());
         boolean encoded = false;
         try {
             closeReplicas(keepsDeleting);
@@ -101,11 +103,12 @@ public final class VolumeEncoding {
             context.requireLock();
             // Delete any old shards, including unmounted leftovers from interrupted runs.
             for (StorageServer server : cluster.servers()) calls.deleteShards(server.address(), EcCalls.ANY_SHARD);
+            withCurrentJournal.addAll(participants(plan));
             encode(plan);
             verifyShards(plan.source(), holders);
             encoded = true;
         } finally {
-            if (!encoded) rollBack();
+            if (!encoded) rollBack(withCurrentJournal);
         }
         removeReplicas(holders);
         context.progress().accept("the shards of volume " + id + " tolerate the loss of " + plan.after());
@@ -245,8 +248,11 @@ public final class VolumeEncoding {
     /**
      * Rolls back the encoding, but only if the admin lock is still held. Otherwise another administrator may have
      * completed the encoding, and the shards may be the only remaining copy of the data.
+     *
+     * @param withCurrentJournal the servers whose deletions are kept. Any other journal is left over from an earlier run,
+     *     and may name files that have been stored again since
      */
-    private void rollBack() {
+    private void rollBack(Set<ServerAddress> withCurrentJournal) {
         try {
             context.requireLock();
             // Servers with a replica go last, because they pass deletions on to the other shards.
@@ -255,8 +261,10 @@ public final class VolumeEncoding {
                     .sorted(Comparator.comparing(addresses()::contains))
                     .toList()) {
                 // The shards may have the only record of a deletion, if a replica's server was down.
-                for (ServerAddress replica : addresses())
-                    check.replayDeletions(calls.name(), List.of(server), replica, Long.MAX_VALUE);
+                if (withCurrentJournal.contains(server)) {
+                    for (ServerAddress replica : addresses())
+                        check.replayDeletions(calls.name(), List.of(server), replica, Long.MAX_VALUE);
+                }
                 calls.deleteShards(server, EcCalls.ANY_SHARD);
             }
             for (VolumeReplica replica : replicas) {

@@ -32,11 +32,14 @@ import dev.kelpfs.wire.volume.VolumeEcBlobDeleteRequest;
 import dev.kelpfs.wire.volume.VolumeNeedleStatusRequest;
 import dev.kelpfs.wire.volume.VolumeServerGrpc;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -169,6 +172,29 @@ class MissedDeletionsIT {
 
         assertThat(files.onDisk("\\.ec[0-9]+")).isEmpty();
         assertThat(status(source, unwanted)).isEqualTo(404);
+    }
+
+    @Test
+    void rollbackOfAnEncodingIgnoresTheJournalOfAnEarlierRun() throws Exception {
+        store("000");
+        Node source = replica();
+        Node other = cluster.servers().stream()
+                .filter(server -> !server.equals(source))
+                .findFirst()
+                .orElseThrow();
+        String storedAgain = files.freshId(1);
+        Files.write(
+                other.data().resolve(id + ".ecj"),
+                ByteBuffer.allocate(Long.BYTES)
+                        .putLong(FileId.parse(storedAgain).key().bits())
+                        .array());
+        AtomicInteger lockChecks = new AtomicInteger();
+
+        // The second check precedes the removal of leftovers.
+        assertThatThrownBy(() -> new VolumeEncoding(context(() -> lockChecks.incrementAndGet() != 2), id, RATIO).run())
+                .isInstanceOf(StepFailedException.class);
+
+        assertThat(status(source, storedAgain)).isEqualTo(200);
     }
 
     @Test
