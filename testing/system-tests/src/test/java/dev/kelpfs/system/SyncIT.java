@@ -287,7 +287,8 @@ class SyncIT {
             sync.awaitUntil(
                     "the sync resumes",
                     Await.MAX_TIMEOUT,
-                    () -> clusters.b.content("/to/paused").equals("5"));
+                    () -> clusters.b.content("/to/paused").equals("5")
+                            && clusters.a.content(copy + ".json").contains("\"paused\":false"));
             clusters.a.put(copy + ".wanted", "{\"paused\": true}");
             sync.awaitUntil(
                     "the sync pauses again",
