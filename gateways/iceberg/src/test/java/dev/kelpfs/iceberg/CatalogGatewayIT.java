@@ -51,10 +51,14 @@ class CatalogGatewayIT extends CatalogTestBase {
 
     /** Denies the user {@code clerk}, who may otherwise read and write the bucket, the reading of some objects. */
     private void hide(String url) {
+        deny("'s3:GetObject'", url);
+    }
+
+    private void deny(String actions, String url) {
         s3.send(
                         "PUT",
                         "lake?policy",
-                        "{'Version':'2012-10-17','Statement':[{'Effect':'Deny','Action':'s3:GetObject','Principal':"
+                        "{'Version':'2012-10-17','Statement':[{'Effect':'Deny','Action':[" + actions + "],'Principal':"
                                 + "{'AWS':'arn:aws:iam::000000000000:user/clerk'},'Resource':'arn:aws:s3:::"
                                 + target(url) + "'}]}")
                 .expect(204);
@@ -121,6 +125,55 @@ class CatalogGatewayIT extends CatalogTestBase {
                 .expect(403);
         assertThat(metadata(table).snapshots()).isEmpty();
         rest("clerk").send("POST", TABLES + "/orders", request).expect(200);
+    }
+
+    private static void assertCannotWrite(Reply reply, String url) {
+        assertThat(reply.expect(403).text()).contains("s3:PutObject on resource: arn:aws:s3:::" + target(url));
+    }
+
+    @Test
+    void tableTakesOnNoFileThatItsAuthorCouldNotDestroy() {
+        String writes = "'s3:PutObject','s3:DeleteObject'";
+        SignedClient clerk = rest("clerk");
+        Table table = create("orders");
+        DataFile data = upload(table, "a");
+        String append = appendRequest(table, "orders", data);
+        String next = table.location() + "/metadata/next.metadata.json";
+        String log = "\"metadata-log\":[{\"timestamp-ms\":1,\"metadata-file\":\"" + data.location() + "\"}";
+        s3.send(
+                        "PUT",
+                        target(next),
+                        TableMetadataParser.toJson(metadata(table))
+                                .replace("\"metadata-log\":[", log)
+                                .getBytes(StandardCharsets.UTF_8))
+                .expect(200);
+        String location = "tables/" + ARN + "/sales/orders/metadata-location";
+        String token =
+                aws.send("GET", location).expect(200).json().get("versionToken").asString();
+        String statistics = "{'requirements': [], 'updates': [{'action': 'set-partition-statistics',"
+                + " 'partition-statistics': {'snapshot-id': 1, 'file-size-in-bytes': 4, 'statistics-path': '"
+                + data.location() + "'}}]}";
+
+        deny(writes, data.location());
+        assertCannotWrite(clerk.send("POST", TABLES + "/orders", append), data.location());
+        assertCannotWrite(clerk.send("POST", TABLES + "/orders", statistics), data.location());
+        assertCannotWrite(
+                new SignedClient(CatalogCluster.s3Url(cluster.remote), "s3tables", "clerk")
+                        .send("PUT", location, "{'versionToken': '" + token + "', 'metadataLocation': '" + next + "'}"),
+                data.location());
+        // A writer that may only add objects can still append.
+        deny("'s3:DeleteObject'", "s3://lake/*");
+        clerk.send("POST", TABLES + "/orders", append).expect(200);
+
+        String register =
+                "{'name': 'taken', 'metadata-location': '" + metadata(table).metadataFileLocation() + "'}";
+        catalog.dropTable(id("orders"), false);
+        deny(writes, data.location());
+        assertCannotWrite(clerk.send("POST", SALES_PATH + "register", register), data.location());
+        deny(writes, table.location() + "/*");
+        String create = "{'name': 'own', 'schema': {'type': 'struct', 'fields': []}, 'location': '%s'}";
+        assertCannotWrite(clerk.send("POST", TABLES, create.formatted(table.location())), table.location());
+        clerk.send("POST", TABLES, create.formatted("s3://lake/sales/free")).expect(200);
     }
 
     @Test

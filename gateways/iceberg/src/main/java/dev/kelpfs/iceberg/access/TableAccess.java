@@ -95,6 +95,14 @@ public final class TableAccess {
             throw denied(S3Operation.GET_OBJECT.policyAction(), "arn:aws:s3:::" + bucket + "/" + key);
         }
 
+        /** Either permission lets the caller destroy the object, because a table bucket has no versions. */
+        @Override
+        public void requireWrite(String key) throws IOException {
+            if (caller.objects().allow(S3Operation.PUT_OBJECT, bucket, key)
+                    || caller.objects().allow(S3Operation.DELETE_OBJECT, bucket, key)) return;
+            throw denied(S3Operation.PUT_OBJECT.policyAction(), "arn:aws:s3:::" + bucket + "/" + key);
+        }
+
         /** Returns the full ARN of the bucket or one of its tables. */
         public String arn(TableArn resource) {
             return resource.text(owner);

@@ -16,8 +16,14 @@ public interface Author {
     /** Throws unless it may read the object with this key in the table's bucket, whether or not that exists. */
     void requireRead(String key) throws IOException;
 
-    default void requireLocations(TableName table, List<String> keys) {
-        keys.forEach(key -> requireLocation(table, key));
+    /** Throws unless it may overwrite or delete the object with this key, as the catalog then may on its behalf. */
+    void requireWrite(String key) throws IOException;
+
+    default void requireLocations(TableName table, List<String> keys) throws IOException {
+        for (String key : keys) {
+            requireLocation(table, key);
+            requireWrite(key + "/");
+        }
     }
 
     /** Returns the author of the changes that the catalog makes on its own. */
@@ -33,6 +39,9 @@ public interface Author {
 
             @Override
             public void requireRead(String key) {}
+
+            @Override
+            public void requireWrite(String key) {}
         };
     }
 }

@@ -96,6 +96,9 @@ record Commits(TableCatalog catalog, MetadataFiles files, ProtectedFiles protect
         author.requireLocations(draft.name, placement.chosen());
         // The commit checks this again, but nothing may be written into another table's location before that.
         catalog.pointers().requireUnused(draft.name, placement.chosen());
+        References.requireNoCycle(next);
+        if (draft.base.isPresent() && draft.isWritten())
+            protection.as(author).requireLog(bucket, placement, draft.base.get(), next);
         boolean isCreatedHere = draft.base.isEmpty()
                 ? !draft.isWritten()
                 : draft.entry.orElseThrow().isCreatedHere();

@@ -58,6 +58,13 @@ public final class MetadataFiles {
         if (key.isPresent() && reader.isPresent()) reader.get().requireRead(key.get());
     }
 
+    /** Checks that a table may take on the file at a URL. It may later delete one that is within its locations. */
+    void requireAdd(String bucket, Placement placement, String url) throws IOException {
+        requireRead(bucket, url);
+        Optional<String> key = placement.keyOf(bucket, url);
+        if (key.isPresent() && reader.isPresent()) reader.get().requireWrite(key.get());
+    }
+
     /** The content of a file as it was when it was found. */
     final class Content {
         private final Entry file;

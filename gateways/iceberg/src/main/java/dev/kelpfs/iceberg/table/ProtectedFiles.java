@@ -26,7 +26,7 @@ import org.apache.iceberg.TableProperties;
 record ProtectedFiles(TableCatalog catalog, MetadataFiles files) {
     private static final int BATCH_SIZE = 1000;
 
-    /** Returns a view that rejects files that an author may not read, which it could otherwise get at through a table. */
+    /** Returns a view that rejects files that an author could not read or destroy without the help of a table. */
     ProtectedFiles as(Author author) {
         return new ProtectedFiles(catalog, files.as(author));
     }
@@ -43,13 +43,19 @@ record ProtectedFiles(TableCatalog catalog, MetadataFiles files) {
         for (Snapshot snapshot :
                 base.map(old -> References.snapshotsOnlyIn(next, old)).orElseGet(next::snapshots)) {
             if (snapshot.manifestListLocation() != null) placement.requireKey(bucket, snapshot.manifestListLocation());
-            Snapshot parent = snapshot.parentId() == null ? null : next.snapshot(snapshot.parentId());
-            for (String url : references.added(snapshot, parent)) {
-                files.requireRead(bucket, url);
+            for (String url : references.added(snapshot, References.parent(next, snapshot))) {
+                files.requireAdd(bucket, placement, url);
                 placement.keyOf(bucket, url).ifPresent(keys::add);
             }
         }
         return new ArrayList<>(keys);
+    }
+
+    /** Checks the files that a metadata file from a client adds to the metadata log. */
+    void requireLog(String bucket, Placement placement, TableMetadata base, TableMetadata next) throws IOException {
+        Set<String> urls = References.metadataFiles(next);
+        urls.removeAll(References.metadataFiles(base));
+        for (String url : urls) files.requireAdd(bucket, placement, url);
     }
 
     /** Marks the statistics files that a version adds, if they exist. A table is readable without them. */
@@ -58,7 +64,7 @@ record ProtectedFiles(TableCatalog catalog, MetadataFiles files) {
             throws IOException {
         Set<String> urls = References.statistics(next);
         base.ifPresent(old -> urls.removeAll(References.statistics(old)));
-        for (String url : urls) files.requireRead(bucket, url);
+        for (String url : urls) files.requireAdd(bucket, placement, url);
         catalog.files(bucket).protect(keys(bucket, placement, urls), mark, false);
     }
 
@@ -159,7 +165,7 @@ record ProtectedFiles(TableCatalog catalog, MetadataFiles files) {
     private void inBatches(String bucket, Placement placement, TableMetadata table, Batch batch) throws IOException {
         List<String> keys = new ArrayList<>();
         new References(files, bucket, false).all(table, url -> {
-            files.requireRead(bucket, url);
+            files.requireAdd(bucket, placement, url);
             placement.keyOf(bucket, url).ifPresent(keys::add);
             if (keys.size() < BATCH_SIZE) return;
             batch.apply(keys);

@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -84,6 +86,24 @@ record References(MetadataFiles files, String bucket, boolean isStrict) {
             if (!manifests.contains(manifest)) lenient.ofManifest(manifest, added::remove);
         }
         return added;
+    }
+
+    static @Nullable Snapshot parent(TableMetadata table, Snapshot snapshot) {
+        return snapshot.parentId() == null ? null : table.snapshot(snapshot.parentId());
+    }
+
+    /** Rejects a snapshot that is its own ancestor. All its files would count as inherited, and escape their checks. */
+    static void requireNoCycle(TableMetadata table) {
+        // The snapshot from which each one was first reached.
+        Map<Long, Long> origins = HashMap.newHashMap(table.snapshots().size());
+        for (Snapshot start : table.snapshots()) {
+            for (Snapshot each = start; each != null; each = parent(table, each)) {
+                Long origin = origins.putIfAbsent(each.snapshotId(), start.snapshotId());
+                if (origin == null) continue;
+                if (origin != start.snapshotId()) break;
+                throw Reason.INVALID.failure("Invalid snapshot " + each.snapshotId() + ": it is its own ancestor");
+            }
+        }
     }
 
     /** Returns the snapshots of one version that the other does not have. */
