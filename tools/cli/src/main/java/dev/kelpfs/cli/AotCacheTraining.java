@@ -244,6 +244,8 @@ public final class AotCacheTraining {
                 int port = first.getLocalPort();
                 boolean low = port > GRPC_PORT_OFFSET && port + GRPC_PORT_OFFSET > MAX_PORT;
                 int candidate = low ? port - GRPC_PORT_OFFSET : port;
+                if (found.contains(candidate - GRPC_PORT_OFFSET) || found.contains(candidate + GRPC_PORT_OFFSET))
+                    continue;
                 if (isFree(low ? candidate : candidate + GRPC_PORT_OFFSET)) found.add(candidate);
             }
         }

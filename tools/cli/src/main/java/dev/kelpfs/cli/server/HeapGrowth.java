@@ -18,6 +18,9 @@ final class HeapGrowth {
     private static final long HEADROOM_BYTES_PER_CORE = 48L << 20;
     private static final int PAUSES_BETWEEN_COLLECTIONS = 50;
 
+    /** Collecting more than this could pause a Raft leader for longer than the election timeout. */
+    private static final long MAX_LIVE_BYTES = 256L << 20;
+
     private final LongSupplier usedBytes;
     private final Runnable collector;
     private final Ticker ticker;
@@ -71,6 +74,7 @@ final class HeapGrowth {
     void check() {
         long used = usedBytes.getAsLong();
         liveBytes = Math.min(liveBytes, used);
+        if (liveBytes > MAX_LIVE_BYTES) return;
         long startNanos = ticker.nanos();
         if (used - liveBytes < Math.max(liveBytes, minHeadroomBytes) || startNanos - earliestNanos < 0) return;
         collector.run();

@@ -81,6 +81,17 @@ class HeapGrowthTest {
     }
 
     @Test
+    void heapWithMuchLiveDataIsLeftToTheCollector() {
+        heap.live = 1L << 30;
+        heap.run(1, 0);
+        int collections = heap.collections;
+
+        heap.run(100, 1L << 30);
+
+        assertThat(heap.collections).isEqualTo(collections);
+    }
+
+    @Test
     void longPausesTakeAtMostTwoPercentOfTheTime() {
         heap.pauseNanos = Duration.ofSeconds(1).toNanos();
 
