@@ -220,7 +220,7 @@ public final class MissedDeletions implements AutoCloseable {
     }
 
     private boolean isSuspect(Volume replica, Set<ServerAddress> listed) {
-        if (isSurplus(replica, listed) || !shards.holdersNow(replica.id()).isEmpty()) return true;
+        if (isSurplus(replica, listed) || shards.mayHaveShards(replica.id())) return true;
         try {
             // The other replicas may have taken over the deletions of shards that no longer exist.
             return queries.ask(listed, replica, 0).stream()

@@ -113,6 +113,13 @@ public final class ShardLocations {
         return cache.lookUpNow(volume, MIN_INTERVAL).orElse(Map.of());
     }
 
+    /** Returns whether a new lookup lists shards, or fails without an earlier result that would rule them out. */
+    boolean mayHaveShards(VolumeId volume) {
+        return cache.lookUpNow(volume, MIN_INTERVAL)
+                .map(holders -> !holders.isEmpty())
+                .orElse(true);
+    }
+
     /** Drops the entry for a volume that this server no longer has. */
     void invalidate(VolumeId volume) {
         cache.invalidate(volume);

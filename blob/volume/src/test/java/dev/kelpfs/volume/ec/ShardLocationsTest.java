@@ -3,6 +3,7 @@ package dev.kelpfs.volume.ec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.testkit.Await;
 import java.time.Duration;
@@ -109,5 +110,13 @@ class ShardLocationsTest {
 
     private void advanceSeconds(int seconds) {
         nowNanos.addAndGet(Duration.ofSeconds(seconds).toNanos());
+    }
+
+    @Test
+    void failedLookupDoesNotRuleOutShards() {
+        assertThat(new ShardLocations(_ -> Optional.empty(), Ticker.system()).mayHaveShards(VOLUME))
+                .isTrue();
+        assertThat(new ShardLocations(_ -> Optional.of(Map.of()), Ticker.system()).mayHaveShards(VOLUME))
+                .isFalse();
     }
 }
