@@ -24,6 +24,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class HeartbeatLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatLoop.class);
+
+    /** A master that starts together with this server may take this long to report its cluster. */
+    private static final Duration STARTUP_GRACE = Duration.ofSeconds(10);
+
     private static final Duration DEREGISTER_TIMEOUT = Duration.ofSeconds(2);
 
     private final NodeIdentity node;
@@ -183,6 +187,7 @@ public final class HeartbeatLoop implements AutoCloseable {
 
     private void run() {
         try {
+            long startNanos = ticker.nanos();
             ReconnectPolicy selector = initialPolicy;
             boolean reported = false;
             Optional<ServerAddress> reportedLeader = Optional.empty();
@@ -201,15 +206,16 @@ public final class HeartbeatLoop implements AutoCloseable {
                 ServerAddress address = selector.address();
                 String rejection = watcher.rejectionReason(address);
                 if (!rejection.isEmpty()) {
-                    boolean backingOff = !selector.backoff().isZero();
+                    boolean isOverdue = !selector.backoff().isZero()
+                            && ticker.since(startNanos).compareTo(STARTUP_GRACE) > 0;
                     selector = selector.failed();
-                    if (backingOff && !reported)
+                    if (isOverdue && !reported)
                         LOG.warn(
                                 "not sending heartbeats to master {}: {}; trying {} next",
                                 address,
                                 rejection,
                                 selector.address());
-                    reported |= backingOff;
+                    reported |= isOverdue;
                     unreachable = true;
                     continue;
                 }
