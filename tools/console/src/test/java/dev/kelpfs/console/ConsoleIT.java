@@ -705,7 +705,7 @@ class ConsoleIT {
                             .body())
                     .contains("fid");
             assertThat(Browser.text(browser.open("")))
-                    .containsPattern("Volumes hold .+ in .+ on disk, of which .+ is garbage")
+                    .containsPattern("Kelp uses .+ of disk space for .+ of data")
                     .containsPattern("Some data is on a single disk|No volume holds data yet");
             server.close();
             Await.until(
