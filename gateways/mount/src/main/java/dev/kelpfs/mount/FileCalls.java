@@ -88,8 +88,10 @@ final class FileCalls {
         if ((flags & OpenFlags.TRUNCATE) != 0) MustWaitException.check();
         Freshness.Mark mark = mount.freshness().mark();
         Optional<OpenInode> known = files.find(node);
+        // If another client has replaced the file, the kernel may still have its old name, and must look it up again.
+        boolean isNameless = mount.nodes().path(node).isEmpty();
         boolean isLocalOnly = known.isPresent()
-                && (known.get().hasChanges() || mount.nodes().path(node).isEmpty());
+                && (isNameless ? known.get().isOrphan() : known.get().hasChanges());
         Optional<OpenInode> reopened = isLocalOnly ? files.reopen(node, known.get()) : Optional.empty();
         if (reopened.isPresent()) response.putOpened(handle(flags), OpenFlags.KEEP_CACHE);
         OpenInode file = reopened.isPresent() ? reopened.get() : openStored(node, flags, mark, response);

@@ -166,6 +166,11 @@ public final class OpenInode {
         return locked(() -> isReported);
     }
 
+    /** Returns whether this mount has removed the file's last name while it was open. */
+    public boolean isOrphan() {
+        return isOrphan;
+    }
+
     /**
      * Returns whether there are uncommitted changes, in which case the node's attributes are authoritative. Never
      * blocks.
